@@ -5,11 +5,15 @@ import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.edn.Tagged;
 import dev.ariadne.checker.edn.TextSource;
+import dev.ariadne.checker.history.RecordedResponse.FileFacts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Events of the nemesis or of process nil are numbered but are not operations. The same applies to an {@code info}
  * event of a named process that has no open operation. If only the completion has the argument, as for a dequeue, the
- * argument is taken from there. Malformed input causes an {@link EdnException} with the line and column.
+ * argument is taken from there. Malformed input causes an {@link EdnException} with the line and column. So does a
+ * record whose outcome is ambiguous, and a JSON event that has both the type {@code ok} and an error.
  */
 public final class JepsenReader {
     /** An operation that has not completed. {@code paired} is true if its key was part of its value. */
@@ -51,6 +56,12 @@ public final class JepsenReader {
     private final Clients clients = new Clients();
     private final Map<Long, Open> open = new LinkedHashMap<>();
     private final TimestampCheck clock = new TimestampCheck();
+
+    /** Caches {@link OutcomeSignal#canContradictSuccess}, because most events have the same fields. */
+    private final Map<String, Boolean> outcomeFields = new HashMap<>();
+
+    /** The warning about the first {@code :ok} event that also has an error, or null if there is none. */
+    private @Nullable String contradiction;
 
     private long lastIndex = -1;
     private boolean anyInvoked;
@@ -132,7 +143,11 @@ public final class JepsenReader {
             more = source.read(event);
         }
         History history = recorder.history();
-        return new Recording(late ? KeyedValues.apart(history) : history, clock.remarks());
+        List<String> remarks = new ArrayList<>(clock.remarks());
+        if (contradiction != null) {
+            remarks.add(contradiction);
+        }
+        return new Recording(late ? KeyedValues.apart(history) : history, remarks);
     }
 
     private void event() {
@@ -229,10 +244,47 @@ public final class JepsenReader {
                     + " and completes " + EdnWriter.excerpt(new Keyword(function)));
         }
         if (outcome == Outcome.OK) {
-            recorder.complete(invoked.id, outcome, answer(operation, invoked.paired), nanos);
+            Object answer = answer(operation, invoked.paired);
+            checkSuccess(operation, answer);
+            recorder.complete(invoked.id, outcome, answer, nanos);
         } else {
             recorder.completeWithoutAnswer(invoked.id, outcome, lateInput(operation, invoked.paired), nanos);
         }
+    }
+
+    /**
+     * Rejects an {@code ok} event that also reports an error. In Jepsen's own notation this is only a warning, because
+     * Jepsen defines that the type decides, and its clients attach harmless errors to successful operations.
+     */
+    private void checkSuccess(Operation operation, @Nullable Object answer) {
+        boolean isWrite = operation.input() != null && RecordedResponse.UPDATES.contains(operation.function());
+        if (isWrite && answer instanceof Map && !answer.equals(operation.input())) {
+            event.set("output", answer);
+        }
+        if (event.extras.isEmpty() || !hasOutcomeField()) {
+            return;
+        }
+        FileFacts facts = new FileFacts(Collections.singleton(operation.input()), false);
+        RecordedResponse response = new RecordedResponse(source, event, operation.function(), facts);
+        String denial = response.denialOfSuccess(answer);
+        if (denial == null) {
+            response.requireValue();
+            return;
+        }
+        String cause = "an event of type ok also has " + denial;
+        String remedy = "use the type fail if the operation had no effect, and info if its outcome is unknown";
+        if (!(event.type instanceof Keyword)) {
+            throw error(cause + "; " + remedy + ", or remove the member");
+        }
+        if (contradiction == null) {
+            contradiction =
+                    "warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy;
+        }
+    }
+
+    private boolean hasOutcomeField() {
+        return event.extras.keySet().stream()
+                .anyMatch(field -> outcomeFields.computeIfAbsent(field, OutcomeSignal::canContradictSuccess));
     }
 
     private @Nullable Object answer(Operation operation, boolean paired) {

@@ -95,11 +95,14 @@ final class LineEvents implements EventSource {
         event.set("f", parser.hasNext() ? parser.next() : null);
         event.set("value", parser.hasNext() ? parser.next() : null);
         erred = hasError(start.group());
+        if (erred) {
+            event.set("error", parser.rest(LOOK).strip());
+        }
         return true;
     }
 
     /**
-     * Returns whether an error message follows the value. The message is ignored, so this method rejects text that may be part of the
+     * Returns whether an error message follows the value. The message is not parsed, so this method rejects text that may be part of the
      * value instead. An invocation has no error, and the error of a successful operation must be in its own column.
      */
     private boolean hasError(String processAndType) {

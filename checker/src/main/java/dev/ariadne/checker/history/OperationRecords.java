@@ -2,12 +2,15 @@ package dev.ariadne.checker.history;
 
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
+import dev.ariadne.checker.history.RecordedResponse.FileFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Converts records that hold both a call and its return, such as porcupine's {@code Operation}, into pairs of events.
  * Each member of a record may have any of several common names, and the input and output may be nested objects.
  *
- * <p>An operation is indeterminate if it has no return, or if its status is neither success nor failure. A client whose
- * operations overlap counts as several clients.
+ * <p>{@link RecordedResponse} determines the outcome and the output. An operation without a return is indeterminate. A
+ * client whose operations overlap counts as several clients.
  */
 final class OperationRecords {
     private static final List<String> PROCESS =
@@ -24,20 +27,16 @@ final class OperationRecords {
     private static final List<String> FUNCTION =
             List.of("f", "op", "function", "operation", "method", "command", "type");
     private static final List<String> KEY = List.of("key", "k");
-    private static final List<String> INPUT = List.of("input", "value", "val", "v", "arg", "args", "argument");
-    private static final List<String> OUTPUT = List.of("output", "result", "response", "answer", "returned");
-    private static final List<String> ANSWER = List.of("value", "val", "v", "output", "result", "answer");
-    private static final List<String> STATUS = List.of("status", "outcome", "type", "ok", "success");
-    private static final List<String> ERROR = List.of("error", "err", "exception");
+    static final List<String> INPUT = List.of("input", "value", "val", "v", "arg", "args", "argument");
     private static final List<String> CALL = List.of("call", "start", "begin", "invoke", "invoked", "invocation");
     private static final List<String> RETURN = List.of("return", "end", "finish", "complete", "completed", "stop");
 
     /** Suffixes that the names of time members may have. */
     private static final Pattern UNIT = Pattern.compile("(time|timestamp|ts|at|nanos|micros|millis|ns|us|ms)$");
 
-    private static final List<String> ASKS = List.of("read", "get", "dequeue");
-    private static final List<String> DONE = List.of("ok", "true", "success", "succeeded", "done");
-    private static final List<String> FAILED = List.of("fail", "failed");
+    private static final Pattern SEPARATORS = Pattern.compile("^.*/|[_-]");
+
+    static final List<String> READS = List.of("read", "get", "dequeue");
 
     private final EventSource source;
 
@@ -75,9 +74,10 @@ final class OperationRecords {
             }
         }
         records.sort(Comparator.comparingLong(OperationRecords::call));
+        FileFacts facts = facts(records);
         List<RawEvent> events = new ArrayList<>();
         for (RawEvent record : records) {
-            add(record, events);
+            add(record, facts, events);
         }
         return SortedEvents.of(source, events);
     }
@@ -87,13 +87,49 @@ final class OperationRecords {
         return call == null ? Long.MIN_VALUE : call;
     }
 
-    private void add(RawEvent record, List<RawEvent> events) {
-        Map<String, Object> members = new LinkedHashMap<>(record.others);
-        Object input = find(members, INPUT);
-        if (input instanceof Map<?, ?> parts) {
-            members.keySet().removeAll(INPUT);
-            parts.forEach((name, part) -> members.putIfAbsent(normal(name), part));
+    private FileFacts facts(List<RawEvent> records) {
+        Set<Object> written = new HashSet<>();
+        Set<Object> results = new HashSet<>();
+        for (RawEvent record : records) {
+            Map<String, Object> members = members(record);
+            String function = function(record, members);
+            Object input = READS.contains(function) ? null : find(members, INPUT);
+            if (input != null) {
+                written.add(input);
+            }
+            if (function.equals("cas") && input instanceof List<?> pair) {
+                written.addAll(pair);
+            }
+            Object result = record.others.get("result");
+            if (RecordedResponse.UPDATES.contains(function) && (result instanceof Long || result instanceof String)) {
+                results.add(result);
+            }
         }
+        results.removeAll(written);
+        boolean resultIsStatus = !results.isEmpty()
+                && results.stream().allMatch(result -> OutcomeSignal.ofStatus(result) != OutcomeSignal.UNCLEAR);
+        return new FileFacts(written, resultIsStatus);
+    }
+
+    /** Returns a record's members, with the parts of its input if that is a request instead of a value to store. */
+    private static Map<String, Object> members(RawEvent record) {
+        Map<String, Object> members = new LinkedHashMap<>(record.others);
+        if (find(members, INPUT) instanceof Map<?, ?> input) {
+            Map<String, Object> parts = new LinkedHashMap<>();
+            input.forEach((name, part) -> parts.put(normal(name), part));
+            boolean isRequest = INPUT.stream().anyMatch(parts::containsKey)
+                    || (find(members, KEY) == null && find(parts, KEY) != null)
+                    || functionName(members) == null;
+            if (isRequest) {
+                members.keySet().removeAll(INPUT);
+                parts.forEach(members::putIfAbsent);
+            }
+        }
+        return members;
+    }
+
+    private void add(RawEvent record, FileFacts facts, List<RawEvent> events) {
+        Map<String, Object> members = members(record);
         String function = function(record, members);
         long begin = call(record);
         Long told = time(record.others, RETURN);
@@ -103,16 +139,21 @@ final class OperationRecords {
             throw source.error(
                     record.position, "an operation that returns at " + end + ", before its call at " + begin);
         }
-        String type = end == null ? "info" : outcome(members);
+        RecordedResponse response = new RecordedResponse(source, record, function, facts);
+        String type = switch (end == null ? response.outcomeWithoutReturn() : response.outcome()) {
+            case OK -> "ok";
+            case FAIL -> "fail";
+            case UNKNOWN -> "info";
+        };
         RawEvent call = event(record, members, function, "invoke", begin);
         Object client = lane(find(members, PROCESS), begin, end == null || type.equals("info") ? Long.MAX_VALUE : end);
         call.set("process", client);
-        call.value = ASKS.contains(function) ? null : find(members, INPUT);
+        call.value = READS.contains(function) ? null : find(members, INPUT);
         events.add(call);
         if (end != null) {
             RawEvent completion = event(record, members, function, type, end);
             completion.set("process", client);
-            completion.value = type.equals("ok") ? answer(members, function) : call.value;
+            completion.value = type.equals("ok") ? response.output(find(members, INPUT)) : call.value;
             events.add(completion);
         }
     }
@@ -131,11 +172,9 @@ final class OperationRecords {
     }
 
     private String function(RawEvent record, Map<String, Object> members) {
-        for (String name : FUNCTION) {
-            String function = RawEvent.name(members.get(name));
-            if (function != null && !JepsenReader.TYPES.contains(function)) {
-                return function.toLowerCase(Locale.ROOT);
-            }
+        String function = functionName(members);
+        if (function != null) {
+            return function;
         }
         throw source.error(
                 record.position,
@@ -143,34 +182,14 @@ final class OperationRecords {
                         + EdnWriter.excerpt(find(members, FUNCTION)));
     }
 
-    private static @Nullable Object answer(Map<String, Object> members, String function) {
-        Object output = null;
-        boolean told = false;
-        for (String name : OUTPUT) {
-            told |= members.containsKey(name);
-            output = output == null ? members.get(name) : output;
-        }
-        if (output instanceof Map<?, ?> parts) {
-            Map<String, Object> answered = new LinkedHashMap<>();
-            parts.forEach((name, part) -> answered.put(normal(name), part));
-            return find(answered, ANSWER);
-        }
-        return told || !ASKS.contains(function) ? output : find(members, INPUT);
-    }
-
-    private static String outcome(Map<String, Object> members) {
-        if (find(members, ERROR) != null) {
-            return "info";
-        }
-        for (String name : STATUS) {
-            Object status = members.get(name);
-            String word = status instanceof Boolean ? status.toString() : RawEvent.name(status);
-            if (word != null && (!name.equals("type") || JepsenReader.TYPES.contains(word))) {
-                String lower = word.toLowerCase(Locale.ROOT);
-                return DONE.contains(lower) ? "ok" : FAILED.contains(lower) ? "fail" : "info";
+    private static @Nullable String functionName(Map<String, Object> members) {
+        for (String name : FUNCTION) {
+            String function = RawEvent.name(members.get(name));
+            if (function != null && !JepsenReader.TYPES.contains(function)) {
+                return function.toLowerCase(Locale.ROOT);
             }
         }
-        return "ok";
+        return null;
     }
 
     /** Returns the client's name, with a number appended if an earlier operation of that client is still running. */
@@ -193,7 +212,7 @@ final class OperationRecords {
     /** Normalizes a member's name by removing its namespace and separators and converting it to lower case. */
     static String normal(@Nullable Object field) {
         String name = String.valueOf(RawEvent.name(field));
-        return name.replaceAll("^.*/|[_-]", "").toLowerCase(Locale.ROOT);
+        return SEPARATORS.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
     private static @Nullable Object find(Map<String, Object> members, List<String> names) {

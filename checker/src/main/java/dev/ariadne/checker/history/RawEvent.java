@@ -35,6 +35,9 @@ final class RawEvent {
     /** All fields by their {@link OperationRecords#normal} names. Filled only after {@link #keepOthers}. */
     Map<String, Object> others = Map.of();
 
+    /** The fields that have no variable above, by their names in the file. Their values may be null. */
+    Map<String, @Nullable Object> extras = Map.of();
+
     private boolean keepsOthers;
 
     /** A bit mask with one bit for each field that has been set. */
@@ -60,7 +63,7 @@ final class RawEvent {
         return copy;
     }
 
-    /** Copies the standard fields of {@code other}. */
+    /** Copies the fields of {@code other}, except {@link #others}. */
     void copyOf(RawEvent other) {
         position = other.position;
         process = other.process;
@@ -70,6 +73,7 @@ final class RawEvent {
         value = other.value;
         time = other.time;
         index = other.index;
+        extras = other.extras;
         set = other.set;
     }
 
@@ -82,10 +86,11 @@ final class RawEvent {
         value = null;
         time = null;
         index = null;
+        extras = Map.of();
         set = 0;
     }
 
-    /** Sets a field, ignoring unknown ones. Returns false if the field was already set. */
+    /** Sets a field. Returns false if it is a standard field that was already set. */
     boolean set(@Nullable Object field, @Nullable Object content) {
         if (keepsOthers && content != null) {
             others.put(OperationRecords.normal(field), content);
@@ -120,7 +125,11 @@ final class RawEvent {
                 bit = 1 << 6;
                 index = content;
             }
-            default -> bit = 0;
+            default -> {
+                bit = 0;
+                extras = extras.isEmpty() ? new LinkedHashMap<>() : extras;
+                extras.put(String.valueOf(name(field)), content);
+            }
         }
         boolean isNew = (set & bit) == 0;
         set |= bit;
@@ -129,6 +138,10 @@ final class RawEvent {
 
     boolean hasProcess() {
         return (set & 1) != 0;
+    }
+
+    boolean hasValue() {
+        return (set & 1 << 4) != 0;
     }
 
     boolean hasKey() {

@@ -301,13 +301,6 @@ public final class Recorder {
     /** Returns a summary such as "80 operations: 71 succeeded, 2 failed, 7 indeterminate". */
     @Override
     public synchronized String toString() {
-        return operations.size() + (operations.size() == 1 ? " operation: " : " operations: ") + count(Outcome.OK)
-                + " succeeded, " + count(Outcome.FAIL) + " failed, " + count(Outcome.UNKNOWN) + " indeterminate";
-    }
-
-    private long count(Outcome outcome) {
-        return operations.stream()
-                .filter(operation -> operation.outcome() == outcome)
-                .count();
+        return OutcomeCounts.of(operations.stream().map(Operation::outcome)).text("operation");
     }
 }

@@ -4,6 +4,7 @@ import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnParser;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.Outcome;
+import dev.ariadne.checker.history.OutcomeSignal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class FastReader {
 
     private static final int NOT_OPEN = -1;
     private static final Keyword NEMESIS = new Keyword("nemesis");
+    private static final Set<String> NO_ERROR = Set.of("nil", "null", "\"\"");
 
     private final TextBuffer in;
     private final TransactionRecorder recorder;
@@ -41,6 +44,9 @@ final class FastReader {
     private int[] open = new int[0];
 
     private byte[][] asked = new byte[0][];
+
+    /** Caches {@link OutcomeSignal#canContradictSuccess} by the text of a field's name. */
+    private final Map<String, Boolean> outcomeFields = new HashMap<>();
 
     private long lastIndex = -1;
     private long latest;
@@ -100,8 +106,14 @@ final class FastReader {
         long type = 0;
         byte @Nullable [] value = null;
         boolean done = false;
+        boolean mayHaveError = false;
         while (next() != '}') {
+            in.mark();
             long name = name();
+            boolean isStandard =
+                    name == PROCESS || name == TYPE || name == F || name == VALUE || name == INDEX || name == TIME;
+            boolean isOutcome = !isStandard && isOutcomeField(in.taken());
+            in.clearMark();
             int first = next();
             if (name == PROCESS) {
                 Object named = first >= '0' && first <= '9' ? (Long) (long) number() : value();
@@ -117,6 +129,8 @@ final class FastReader {
                 index();
             } else if (name == TIME && first >= '0' && first <= '9') {
                 time();
+            } else if (isOutcome) {
+                mayHaveError |= !NO_ERROR.contains(new String(text(), StandardCharsets.UTF_8));
             } else if (name != VALUE) {
                 skipValue();
             } else if (process != NOT_OPEN && type != 0 && type != INVOKE) {
@@ -127,6 +141,9 @@ final class FastReader {
             }
         }
         in.skip();
+        if (mayHaveError && type == OK) {
+            throw new UnusualException();
+        }
         if (skipped) {
             recorder.skipEvent();
         } else if (!done) {
@@ -139,6 +156,13 @@ final class FastReader {
                 complete(process, outcome(type), value);
             }
         }
+    }
+
+    /** Returns whether a field, given as a keyword or a string, may report an error. */
+    private boolean isOutcomeField(byte[] name) {
+        return outcomeFields.computeIfAbsent(
+                new String(name, StandardCharsets.UTF_8),
+                text -> OutcomeSignal.canContradictSuccess(text.substring(1).replace("\"", "")));
     }
 
     private void index() throws IOException, UnusualException {
@@ -335,6 +359,7 @@ final class FastReader {
 
     private static final long PROCESS = letters("process");
     private static final long TYPE = letters("type");
+    private static final long F = letters("f");
     private static final long VALUE = letters("value");
     private static final long INDEX = letters("index");
     private static final long TIME = letters("time");

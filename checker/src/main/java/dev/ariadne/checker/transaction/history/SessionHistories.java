@@ -173,7 +173,12 @@ final class SessionHistories {
                     }
                     steps.add(new Step("Read".equals(step.getKey()), key, parts.get("version")));
                 }
-                transactions.add(new Transaction(steps, Boolean.TRUE.equals(members.get("committed"))));
+                if (!(members.get("committed") instanceof Boolean committed)) {
+                    throw new IllegalArgumentException("transaction " + (transactions.size() + 1) + " of session "
+                            + (session + 1) + " must have \"committed\": true or false, not "
+                            + EdnWriter.excerpt(members.get("committed")));
+                }
+                transactions.add(new Transaction(steps, committed));
             }
             sessions.put(session++, transactions);
         }

@@ -72,6 +72,10 @@ final class TextBuffer {
         mark = at;
     }
 
+    void clearMark() {
+        mark = -1;
+    }
+
     /** Returns the bytes consumed since the mark, and clears the mark. */
     byte[] taken() {
         byte[] taken = Arrays.copyOfRange(buffer, mark, at);

@@ -1,0 +1,37 @@
+package dev.ariadne.checker.history;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** The numbers of successful, failed and indeterminate operations, which every verdict states. */
+@Internal
+public record OutcomeCounts(int succeeded, int failed, int indeterminate) {
+    public static OutcomeCounts of(History history) {
+        return of(history.operations().stream().map(Operation::outcome));
+    }
+
+    public static OutcomeCounts of(Stream<Outcome> outcomes) {
+        int[] counts = new int[Outcome.values().length];
+        outcomes.forEach(outcome -> counts[outcome.ordinal()]++);
+        return new OutcomeCounts(
+                counts[Outcome.OK.ordinal()], counts[Outcome.FAIL.ordinal()], counts[Outcome.UNKNOWN.ordinal()]);
+    }
+
+    /** Returns a line such as "3 operations: 2 succeeded, 0 failed, 1 indeterminate" for the noun "operation". */
+    public String text(String noun) {
+        int total = succeeded + failed + indeterminate;
+        return total + " " + noun + (total == 1 ? ": " : "s: ") + succeeded + " succeeded, " + failed + " failed, "
+                + indeterminate + " indeterminate";
+    }
+
+    /** Returns the members of a JSON object. */
+    public Map<String, Object> json() {
+        Map<String, Object> members = new LinkedHashMap<>();
+        members.put("succeeded", succeeded);
+        members.put("failed", failed);
+        members.put("indeterminate", indeterminate);
+        return members;
+    }
+}

@@ -1,0 +1,217 @@
+package dev.ariadne.checker.history;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one member of a record says about the outcome of its operation. This type holds the spellings that Go, Python
+ * and Java programs use, and {@link RecordedResponse} combines the signals of a record. It is public only for the fast
+ * reader of transactions.
+ */
+@Internal
+public enum OutcomeSignal {
+    /** The member says nothing about the outcome. */
+    NONE,
+    /** The member is an empty error. It contradicts no other member, because a failure may lack a message. */
+    NO_ERROR,
+    SUCCESS,
+    /** A flag such as {@code ok} is false. That can be a failure, or the result of a conditional operation. */
+    NOT_OK,
+    /** The member is an error that does not reveal whether the operation took effect. */
+    ERROR,
+    /** The operation had no effect. */
+    FAILURE,
+    /** The response was lost, as after a timeout. */
+    INDETERMINATE,
+    /** The key does not exist. */
+    MISSING_KEY,
+    /** Something was not found, but the member does not say whether it was the key. */
+    MISSING_SOMETHING,
+    /** The comparison of a compare-and-set was false. */
+    MISMATCH,
+    /** The member looks like an outcome, but its meaning is unknown. */
+    UNCLEAR;
+
+    // These patterns match normalized names of members.
+    private static final Pattern ERROR_NAME = Pattern.compile("(client|rpc)?(err|errors?|errno|exc|exception|failure"
+            + "|throwable|traceback|stacktrace)(message|msg|code|text|str|string|type|class|kind|name|reason)?");
+    private static final Pattern SUCCESS_NAME = Pattern.compile("ok|success|successful|succeeded");
+    private static final Pattern EFFECT_NAME = Pattern.compile("committed|applied|acked|acknowledged");
+    private static final Pattern END_NAME = Pattern.compile("done|completed?|finished");
+    private static final Pattern STATUS_NAME =
+            Pattern.compile("(http|response|result)?(status|statuscode)|outcome|(http|response)code");
+    private static final Pattern CODE_NAME = Pattern.compile("rc|(exit|return|ret|result|grpc)?code");
+    private static final Pattern ERROR_LIKE_NAME = Pattern.compile("^err|err$|error|exception|fail(ed|ure|reason)");
+    private static final Pattern OUTCOME_LIKE_NAME =
+            Pattern.compile("status|outcome|timed?out|abort|unknown|^(message|msg|reason|cause)$");
+
+    // These patterns match whole values, in lower case and without punctuation or spaces.
+    private static final Pattern TRUE_WORD = Pattern.compile("true|yes|1");
+    private static final Pattern FALSE_WORD = Pattern.compile("false|no|0");
+    private static final Pattern NO_ERROR_WORD = Pattern.compile("none|nil|null|undefined|noerror|optionalempty");
+    private static final Pattern SUCCESS_WORD =
+            Pattern.compile("ok|okay|success|successful|succeeded|done|completed?|committed|applied|acked");
+    private static final Pattern FAILURE_WORD = Pattern.compile("fail|failed|abort|aborted|rejected|rolledback");
+    private static final Pattern ERROR_WORD = Pattern.compile("err|error|errored|exception|failure");
+    private static final Pattern INDETERMINATE_WORD = Pattern.compile("info|invoke|unknown|indeterminate|maybe|pending"
+            + "|ambiguous|uncertain|timeout|timedout|deadlineexceeded|unavailable|cancell?ed|interrupted|crashed");
+    private static final Pattern MISMATCH_WORD =
+            Pattern.compile("(cas|value)?mismatch|(cas|compare|precondition)failed");
+    private static final Pattern MISSING_KEY_WORD = Pattern.compile(
+            "(err|error)?(404)?(notfound|missing|absent)(error|exception)?|redisnil|.*(nokey|nosuchkey|nonode"
+                    + "(exception|error|for).*|keyerror.*|key.*(notfound|doesnotexist).*)");
+
+    // These patterns find parts of such values.
+    private static final Pattern LOST_RESPONSE = Pattern.compile("timed?out|deadline|unknown|indeterminate|maybe"
+            + "|ambiguous|unavailable|cancel|interrupt|reset|closed|brokenpipe|connection(lost|loss|abort)|eof");
+    private static final Pattern NOT_FOUND = Pattern.compile("notfound|notexist|nosuch|norows");
+    private static final Pattern SERVER = Pattern.compile("leader|host|server|route|session");
+    private static final Pattern TROUBLE =
+            Pattern.compile("^err|error|exception|fail|timed?out|deadline|refused|denied|unavailable|leader");
+
+    private static final Pattern NAME_DECORATION = Pattern.compile("^(is|has|was)|[?\\s]");
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
+    private static final Pattern HTTP_STATUS = Pattern.compile("([1-5]\\d\\d)\\D*");
+
+    /** Returns whether a member with this name can contradict the type {@code ok} of an event. */
+    public static boolean canContradictSuccess(String field) {
+        return RecordedResponse.isOutput(field) || of(field, "timeout") != NONE || of(field, true) != NONE;
+    }
+
+    /** Returns the signal of a member. */
+    static OutcomeSignal of(@Nullable Object field, @Nullable Object value) {
+        String name = NAME_DECORATION.matcher(OperationRecords.normal(field)).replaceAll("");
+        if (is(ERROR_NAME, name)) {
+            return ofError(value);
+        }
+        if (is(SUCCESS_NAME, name) || (is(EFFECT_NAME, name) && value instanceof Boolean)) {
+            return is(TRUE_WORD, word(value)) ? SUCCESS : is(FALSE_WORD, word(value)) ? NOT_OK : ofStatus(value);
+        }
+        if (is(STATUS_NAME, name)) {
+            return ofStatus(value);
+        }
+        if (is(CODE_NAME, name)) {
+            return isEmpty(value) ? NO_ERROR : ofStatus(value);
+        }
+        if (is(END_NAME, name)) {
+            return Boolean.FALSE.equals(value) ? INDETERMINATE : NONE;
+        }
+        if (name.equals("type") || name.equals("state")) { // these may also name a function or a node's role
+            OutcomeSignal signal = RawEvent.name(value) == null ? NONE : ofStatus(value);
+            return signal == UNCLEAR ? NONE : signal;
+        }
+        return ofOther(name, value);
+    }
+
+    /** Handles flags such as {@code timeout}, and names that only resemble those of outcomes. */
+    private static OutcomeSignal ofOther(String name, @Nullable Object value) {
+        boolean isTrue = is(TRUE_WORD, word(value));
+        if (isTrue && name.equals("timeout") && value instanceof Number) {
+            return UNCLEAR; // a flag, or a limit of one second
+        }
+        if (isTrue && (is(FAILURE_WORD, name) || is(INDETERMINATE_WORD, name))) {
+            return ofStatus(name);
+        }
+        if (value instanceof Number) {
+            return NONE; // a counter or a setting
+        }
+        boolean isSuspect = (has(ERROR_LIKE_NAME, name) && ofError(value) != NO_ERROR)
+                || (has(OUTCOME_LIKE_NAME, name) && (isTrue || isTrouble(value)))
+                || (name.contains("succe") && Boolean.FALSE.equals(value));
+        return isSuspect ? UNCLEAR : NONE;
+    }
+
+    /** Returns the signal of a status word, a boolean or an HTTP status. */
+    static OutcomeSignal ofStatus(@Nullable Object value) {
+        String word = word(value);
+        var http = HTTP_STATUS.matcher(word);
+        if (value instanceof Map || value instanceof List) {
+            return UNCLEAR;
+        } else if (http.matches()) {
+            return ofHttpStatus(Integer.parseInt(http.group(1)));
+        } else if (is(SUCCESS_WORD, word) || word.equals("true")) {
+            return SUCCESS;
+        } else if (word.equals("false")) {
+            return NOT_OK;
+        } else if (is(FAILURE_WORD, word)) {
+            return FAILURE;
+        } else if (is(ERROR_WORD, word)) {
+            return ERROR;
+        } else if (is(INDETERMINATE_WORD, word)) {
+            return INDETERMINATE;
+        } else if (is(MISMATCH_WORD, word)) {
+            return MISMATCH;
+        }
+        return is(MISSING_KEY_WORD, word) ? MISSING_KEY : UNCLEAR;
+    }
+
+    private static OutcomeSignal ofHttpStatus(int status) {
+        return switch (status) {
+            case 200, 201, 204 -> SUCCESS;
+            case 202, 408, 499 -> INDETERMINATE; // the server may still process the request
+            case 404 -> MISSING_KEY;
+            case 409, 412 -> MISMATCH;
+            default -> status >= 500 ? INDETERMINATE : status >= 400 ? FAILURE : UNCLEAR;
+        };
+    }
+
+    private static OutcomeSignal ofError(@Nullable Object value) {
+        if (value instanceof Map<?, ?> parts) {
+            // Go marshals most errors as {}. Empty parts, as in {"code":0}, can also be the zero value of a struct.
+            if (!parts.isEmpty() && parts.values().stream().allMatch(OutcomeSignal::isEmpty)) {
+                return UNCLEAR;
+            }
+        } else if (isEmpty(value) || isNoErrorWord(word(value))) {
+            return NO_ERROR;
+        } else if (word(value).isEmpty() || word(value).equals("na") || ofStatus(value) == SUCCESS) {
+            return is(TRUE_WORD, word(value)) ? ERROR : UNCLEAR;
+        }
+        String word = word(value);
+        if (has(LOST_RESPONSE, word)) {
+            return INDETERMINATE;
+        }
+        if (is(MISSING_KEY_WORD, word) || word.equals("404")) {
+            return MISSING_KEY;
+        }
+        if (has(NOT_FOUND, word) && !has(SERVER, word)) {
+            return MISSING_SOMETHING;
+        }
+        return is(MISMATCH_WORD, word) ? MISMATCH : ERROR;
+    }
+
+    private static boolean isNoErrorWord(String word) {
+        return is(NO_ERROR_WORD, word) || is(FALSE_WORD, word) || is(SUCCESS_WORD, word);
+    }
+
+    /** Returns whether a value is a text that resembles an error message. */
+    static boolean isTrouble(@Nullable Object value) {
+        return RawEvent.name(value) != null && has(TROUBLE, word(value)) && !isNoErrorWord(word(value));
+    }
+
+    /** Returns whether a value is null or a zero value, which Go writes for a field that was never set. */
+    static boolean isEmpty(@Nullable Object value) {
+        return value == null
+                || Boolean.FALSE.equals(value)
+                || (value instanceof Number number && number.doubleValue() == 0)
+                || (value instanceof String text && text.isBlank())
+                || (value instanceof List<?> list && list.isEmpty());
+    }
+
+    private static String word(@Nullable Object value) {
+        String name = RawEvent.name(value);
+        String text = name == null ? String.valueOf(value) : name;
+        return PUNCTUATION.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean is(Pattern pattern, String text) {
+        return pattern.matcher(text).matches();
+    }
+
+    private static boolean has(Pattern pattern, String text) {
+        return pattern.matcher(text).find();
+    }
+}

@@ -1,0 +1,234 @@
+package dev.ariadne.checker.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.checker.edn.EdnException;
+import dev.ariadne.checker.edn.EdnWriter;
+import dev.ariadne.checker.transaction.history.ObjectKind;
+import dev.ariadne.checker.transaction.history.TransactionReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the ways in which programs record whether an operation succeeded. */
+class RecordedOutcomesTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"error", "Err", "exception", "errorMessage", "error_code", "ClientError"})
+    void empty_error_is_a_success_and_any_other_is_indeterminate(String name) {
+        for (String empty : "\"\" null false 0 [] \"None\" \"nil\" \"<nil>\" \"null\" \"OK\"".split(" ", -1)) {
+            String member = "\"" + name + "\":" + empty;
+            assertThat(read("put", member).outcome()).as(member).isEqualTo(Outcome.OK);
+            assertThat(read("get", "\"output\":{\"Value\":\"1\"," + member + "}")
+                            .output())
+                    .as(member)
+                    .isEqualTo("1");
+        }
+        for (String error : "\"boom\" \"timeout\" true 14 {} [\"boom\"] {\"code\":14} \"超时\"".split(" ", -1)) {
+            String member = "\"" + name + "\":" + error;
+            assertThat(read("put", member).outcome()).as(member).isEqualTo(Outcome.UNKNOWN);
+            assertThat(read("put", "\"output\":{" + member + "}").outcome())
+                    .as(member)
+                    .isEqualTo(Outcome.UNKNOWN);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        put    | "ok":true                                         | OK
+        put    | "isSuccess":1                                     | OK
+        put    | "status":"COMMITTED"                              | OK
+        put    | "status_code":204                                 | OK
+        put    | "status":"200 OK"                                 | OK
+        put    | "code":0                                          | OK
+        put    | "failed":false,"unknown":false,"timeout":false    | OK
+        put    | "timeout":5000,"errorCount":2,"state":"leader"    | OK
+        put    | "status":0,"ok":true                              | OK
+        put    | "result":17                                       | OK
+        put    | "output":{"ok":false,"exists":false,"unknown":false} | OK
+        put    | "output":{"ok":false,"exists":false,"unknown":true}  | UNKNOWN
+        put    | "ok":false                                        | UNKNOWN
+        put    | "success":"False","error":""                      | UNKNOWN
+        put    | "timed_out":true                                  | UNKNOWN
+        put    | "outcome":"timeout"                               | UNKNOWN
+        put    | "result":"error"                                  | UNKNOWN
+        put    | "result":503                                      | UNKNOWN
+        put    | "status":503                                      | UNKNOWN
+        put    | "status":408                                      | UNKNOWN
+        put    | "status":0,"error":"connection refused"           | UNKNOWN
+        put    | "status":"failed","error":"read timed out"        | UNKNOWN
+        put    | "error":"key not found"                           | UNKNOWN
+        put    | "reply":{"result":{"Err":"ErrWrongLeader"}}       | UNKNOWN
+        put    | "status":"fail","error":""                        | FAIL
+        put    | "type":"fail","error":"not the leader"            | FAIL
+        put    | "failed":true                                     | FAIL
+        put    | "result":"aborted"                                | FAIL
+        put    | "status":429                                      | FAIL
+        get    | "result":"timeout"                                | UNKNOWN
+        get    | "ok":false                                        | UNKNOWN
+        get    | "error":"leader not found"                        | UNKNOWN
+        get    | "found":false,"error":"timeout"                   | UNKNOWN
+        cas    | "ok":false,"error":"timeout"                      | UNKNOWN
+        """)
+    void members_determine_the_outcome(String function, String members, Outcome outcome) {
+        assertThat(read(function, members).outcome()).isEqualTo(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        get    | "result":"ok","value":"1"                         | "1"
+        get    | "result":"ok","output":"1"                        | "1"
+        get    | "output":"timeout"                                | "timeout"
+        get    | "output":"","error":"key not found"               | nil
+        get    | "output":{"Err":"ErrNoKey","Value":""}            | nil
+        get    | "exception":"KeyError('x')"                       | nil
+        get    | "status":404,"ok":false                           | nil
+        get    | "output":{"value":0,"exists":false}               | nil
+        get    | "output":{"revision":7}                           | nil
+        get    | "output":{"value":{"error":"disk"}}               | {"error" "disk"}
+        get    | "output":{"name":"ann"}                           | {"name" "ann"}
+        delete | "status":404                                      | false
+        cas    | "output":{"ok":false}                             | false
+        cas    | "output":{"Succeeded":true}                       | true
+        cas    | "ok":false,"error":null                           | false
+        cas    | "ok":false,"status":"ok"                          | false
+        cas    | "ok":true,"output":false                          | false
+        cas    | "swapped":false                                   | false
+        cas    | "status":412                                      | false
+        """)
+    void successful_operation_has_its_output(String function, String members, String output) {
+        Operation operation = read(function, members);
+        assertThat(operation.outcome()).isEqualTo(Outcome.OK);
+        assertThat(EdnWriter.excerpt(operation.output())).isEqualTo(output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        put    | "status":"weird"                                  | "status" = "weird"
+        put    | "status":""                                       | "status" = ""
+        put    | "status":3                                        | "status" = 3
+        put    | "ok":null                                         | "ok" = null
+        put    | "timeout":1                                       | "timeout" = 1
+        put    | "error":{"code":0}                                | "error" = {"code" 0}
+        put    | "error":"n/a"                                     | "error" = "n/a"
+        put    | "lastError":"boom"                                | "lastError" = "boom"
+        put    | "message":"request timed out"                     | "message" = "request timed out"
+        put    | "meta":{"error":"boom"}                           | "meta" = {"error" "boom"}
+        put    | "output":"ERR read only"                          | "output" = "ERR read only"
+        put    | "result":false                                    | "result" = false
+        put    | "ok":true,"error":{}                              | "ok" = true contradicts "error" = {}
+        put    | "status":200,"success":false                      | "status" = 200 contradicts "success" = false
+        get    | "ok":false,"output":"1"                           | "ok" = false contradicts "output" = "1"
+        get    | "output":{"ok":false}                             | a missing key or an error
+        get    | "error":"bucket not found"                        | a missing key or an error
+        get    | "output":{"Err":"","Data":"1"}                    | "Data" = "1" but no "value"
+        cas    | "ok":false                                        | a false comparison
+        """)
+    void ambiguous_record_is_rejected_with_its_line_and_member(String function, String members, String words) {
+        assertThatThrownBy(() -> read(function, members))
+                .isInstanceOf(EdnException.class)
+                .hasMessageStartingWith("in:2:1: ")
+                .hasMessageContaining(words);
+    }
+
+    @Test
+    void success_without_a_return_time_is_rejected() {
+        assertThatThrownBy(() -> JepsenReader.parse("in", "{\"op\":\"get\",\"call\":1,\"took\":2,\"ok\":true}", false))
+                .hasMessage("in:1:1: the operation has \"ok\" = true but no return time; add \"return\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"error\":\"disk\"}", "{\"type\":\"job\",\"ok\":false}", "\"timeout\"", "\"ok\"", "503"})
+    void stored_value_that_resembles_an_outcome_is_data(String value) {
+        List<Operation> operations =
+                JepsenReader.parse("in", """
+                {"op":"put","value":@,"result":@,"call":1,"return":2}
+                {"op":"get","result":@,"call":3,"return":4}
+                """.replace("@", value), false).operations();
+        assertThat(operations).allMatch(Operation::ok);
+        assertThat(operations.get(1).output())
+                .isNotNull()
+                .isEqualTo(operations.get(0).input());
+    }
+
+    @Test
+    void records_in_edn_are_classified_too() {
+        String records = "{:op :put :value 1 :call 1 :return 2 :ok? false} {:op :get :call 3 :return 4 :error nil}";
+        assertThat(JepsenReader.parse("in", records, false).operations())
+                .extracting(Operation::outcome)
+                .containsExactly(Outcome.UNKNOWN, Outcome.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"error\":{}", "\"ok\":false", "\"status\":503", "\"value\":{\"Err\":\"timeout\"}"})
+    void json_event_of_type_ok_must_not_report_an_error(String member) {
+        assertThatThrownBy(() -> JepsenReader.parse("in", events("\"write\",\"value\":1", member), false))
+                .hasMessageStartingWith("in:2:1: an event of type ok also has ");
+    }
+
+    @Test
+    void event_with_an_output_but_no_value_is_not_a_read_of_nil() {
+        assertThatThrownBy(() -> JepsenReader.parse("in", events("\"read\"", "\"result\":1"), false))
+                .hasMessageStartingWith("in:2:1: the event has \"result\" = 1 but no \"value\"");
+    }
+
+    @Test
+    void json_event_of_type_ok_may_have_an_empty_error_or_explain_its_result() {
+        for (String events : List.of(
+                events("\"write\",\"value\":1", "\"error\":\"\",\"status\":\"follower\""),
+                events("\"read\"", "\"error\":\"key not found\""),
+                events("\"cas\",\"value\":[1,2]", "\"value\":false,\"ok\":false"))) {
+            assertThat(JepsenReader.parse("in", events, false).operations()).allMatch(Operation::ok);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{:process 0 :type :invoke :value [[:w 1 1]]}\n{:process 0 :type :ok :value [[:w 1 1]] :exception :slow}",
+                "0\t:invoke\t:txn\t[[:w 1 1]]\n0\t:ok\t:txn\t[[:w 1 1]]\t:slow"
+            })
+    void error_in_a_successful_jepsen_event_is_a_warning(String events) throws IOException {
+        Path file = Files.writeString(directory.resolve("history"), events);
+        assertThat(TransactionReader.read(file, ObjectKind.RW_REGISTER).remarks())
+                .singleElement()
+                .asString()
+                .startsWith("warning: " + file + ":2:1: an event of type ok also has ");
+    }
+
+    @Test
+    void transaction_readers_reject_an_unclear_commit() throws IOException {
+        String steps = "\"value\":[[\"w\",1,1]]";
+        Path file = directory.resolve("history");
+        Files.writeString(file, events("\"txn\"," + steps, steps + ",\"errorMessage\":\"aborted\""));
+        assertThatThrownBy(() -> TransactionReader.read(file, ObjectKind.RW_REGISTER))
+                .hasMessageContaining(":2:1: an event of type ok also has \"errorMessage\"");
+
+        Files.writeString(file, "[[{\"events\":[],\"committed\":\"True\"}]]");
+        assertThatThrownBy(() -> TransactionReader.read(file, ObjectKind.RW_REGISTER))
+                .hasMessageStartingWith("transaction 1 of session 1 must have \"committed\": true or false");
+    }
+
+    /** Reads a record that is on the second line of its file. */
+    private static Operation read(String function, String members) {
+        String input = function.equals("cas") ? "[\"1\",\"2\"]" : function.equals("put") ? "\"1\"" : "null";
+        String record = "\n{\"op\":\"%s\",\"key\":\"x\",\"input\":%s,\"call\":1,\"return\":2,%s}";
+        return JepsenReader.parse("in", record.formatted(function, input, members), false)
+                .operations()
+                .get(0);
+    }
+
+    private static String events(String call, String completion) {
+        return "{\"process\":0,\"type\":\"invoke\",\"f\":" + call + "}\n{\"process\":0,\"type\":\"ok\"," + completion
+                + "}";
+    }
+}
