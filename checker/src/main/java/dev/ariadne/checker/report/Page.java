@@ -39,13 +39,16 @@ final class Page {
         out.append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n");
         out.append("<meta name=\"color-scheme\" content=\"light dark\">\n");
         out.append("<title>")
-                .append(Markup.escape(title(report.verdict.answer()) + " · " + report.source))
+                .append(Markup.escape(title(answer()) + " · " + report.source))
                 .append("</title>\n<style>\n");
         out.append(Markup.resource("chart.css")).append(Markup.resource("page.css"));
         out.append("</style>\n</head>\n<body class=\"")
-                .append(report.verdict.answer().name().toLowerCase(Locale.ROOT))
+                .append(answer().name().toLowerCase(Locale.ROOT))
                 .append("\">\n");
         header();
+        out.append("<p class=\"remark\">")
+                .append(report.counts.text("operation"))
+                .append("</p>\n");
         report.remarks.forEach(remark ->
                 out.append("<p class=\"remark\">").append(Markup.escape(remark)).append("</p>\n"));
         keys();
@@ -78,6 +81,10 @@ final class Page {
         return Math.min(PARTS_MAX, report.parts.size());
     }
 
+    private Answer answer() {
+        return report.shown(report.verdict.answer());
+    }
+
     private static String title(Answer answer) {
         return switch (answer) {
             case LINEARIZABLE -> "Linearizable";
@@ -92,13 +99,11 @@ final class Page {
                 .append("</span><span class=\"grow\"></span><span class=\"facts\">")
                 .append(Markup.escape(report.modelName))
                 .append(" · ")
-                .append(count(report.verdict.operations(), "operation"))
-                .append(" · ")
                 .append(count(report.parts.size(), "object"))
                 .append("</span><span class=\"pill ")
-                .append(report.verdict.answer())
+                .append(answer())
                 .append("\">")
-                .append(title(report.verdict.answer()))
+                .append(title(answer()))
                 .append("</span></header>\n");
     }
 
@@ -117,7 +122,7 @@ final class Page {
             out.append("<button data-part=\"")
                     .append(part)
                     .append("\" class=\"")
-                    .append(each.verdict().answer())
+                    .append(report.shown(each.verdict().answer()))
                     .append("\" title=\"")
                     .append(count(each.operations().size(), "operation"))
                     .append("\">")
@@ -133,7 +138,9 @@ final class Page {
     private void part(int number, Report.Part part) {
         out.append("<article data-part=\"").append(number).append(number == 0 ? "\">\n" : "\" hidden>\n");
         Finding finding = part.finding();
-        if (finding == null) {
+        if (report.isVacuous()) {
+            heading(title(answer()), "No operation succeeded, so the history shows nothing about the system.");
+        } else if (finding == null) {
             plain(part);
         } else {
             finding(finding);

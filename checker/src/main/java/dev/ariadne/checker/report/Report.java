@@ -6,6 +6,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.base.Verify;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Partition;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * always produce the same bytes.
  *
  * <p>Objects that are not linearizable come first, in order of their failing events. Objects with an unknown verdict
- * follow, and then the linearizable objects.
+ * follow, and then the linearizable objects. A history in which no operation succeeded is shown as unknown, and not as
+ * linearizable.
  */
 public final class Report {
     /** The step budget for an object's core is a base amount plus an amount per operation. */
@@ -65,6 +67,8 @@ public final class Report {
     final History history;
     final Verdict verdict;
 
+    final OutcomeCounts counts;
+
     /** Remarks on how the history was read. */
     final List<String> remarks;
 
@@ -78,6 +82,7 @@ public final class Report {
         this.modelName = Labels.clean(modelName);
         this.history = history;
         this.verdict = verdict;
+        this.counts = OutcomeCounts.of(history);
         List<Partition> partitions = model.partitions(history);
         List<Verdict.OfObject> objects = verdict.objects();
         checkArgument(
@@ -122,6 +127,16 @@ public final class Report {
      */
     public static Report of(String source, String modelName, Model<?> model, Recording recording, Verdict verdict) {
         return new Report(source, modelName, model, recording, verdict);
+    }
+
+    /** Returns whether the history is linearizable only because none of its operations succeeded. */
+    boolean isVacuous() {
+        return verdict.isLinearizable() && counts.succeeded() == 0;
+    }
+
+    /** Returns the answer to show for the history or one of its objects. A vacuous pass is shown as unknown. */
+    Answer shown(Answer answer) {
+        return isVacuous() ? Answer.UNKNOWN : answer;
     }
 
     /** Returns a short explanation of the violation, or an empty string if none was found. */

@@ -31,18 +31,19 @@ final class ReportData {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("source", report.source);
         data.put("model", report.modelName);
-        data.put("answer", report.verdict.answer().name());
+        data.put("answer", report.shown(report.verdict.answer()).name());
         data.put("operations", report.verdict.operations());
+        data.put("outcomes", report.counts.json());
         data.put("steps", report.verdict.steps());
         data.put("remarks", report.remarks);
-        data.put("objects", report.parts.stream().map(ReportData::object).toList());
+        data.put("objects", report.parts.stream().map(this::object).toList());
         return data;
     }
 
-    private static Map<String, Object> object(Report.Part part) {
+    private Map<String, Object> object(Report.Part part) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("key", part.name());
-        object.put("answer", part.verdict().answer().name());
+        object.put("answer", report.shown(part.verdict().answer()).name());
         object.put("operations", part.verdict().operations());
         part.verdict().event().ifPresent(event -> object.put("event", event));
         if (!part.verdict().reason().isEmpty()) {
@@ -207,10 +208,10 @@ final class ReportData {
                 .toList();
     }
 
-    private static Map<String, Object> marks(Report.Part part, Map<Integer, Integer> numbers) {
+    private Map<String, Object> marks(Report.Part part, Map<Integer, Integer> numbers) {
         Map<String, Object> marks = new LinkedHashMap<>();
         marks.put("name", part.name());
-        marks.put("answer", part.verdict().answer().name());
+        marks.put("answer", report.shown(part.verdict().answer()).name());
         marks.put("event", part.verdict().event().orElse(-1));
         marks.put("operations", part.operations().size());
         marks.put("order", numbers(part.verdict().order(), numbers));

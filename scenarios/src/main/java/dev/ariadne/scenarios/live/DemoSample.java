@@ -59,10 +59,10 @@ record DemoSample(
 
     String verdict() {
         if (tally.answer() == Answer.NOT_LINEARIZABLE) {
-            return "NOT linearizable";
+            return "NOT linearizable: " + tally.text();
         }
         return (expectedViolation == null ? "" : "expected violation under stale reads; otherwise ")
-                + String.format(Locale.ROOT, "linearizable so far: %,d operations", judged());
+                + "linearizable so far: " + tally.text();
     }
 
     /** A leader that has not yet learned of a later term is deposed, so other nodes may be ahead of it. */
@@ -86,6 +86,8 @@ record DemoSample(
         json.put("p99", rounded(meter.p99Millis()));
         json.put("judged", judged());
         json.put("updates", tally.updates());
+        json.put("succeeded", tally.done());
+        json.put("failed", tally.refused());
         json.put("unknown", tally.unknown());
         json.put("undecided", tally.undecided());
         json.put("linearizable", tally.answer() != Answer.NOT_LINEARIZABLE);

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,17 @@ final class LiveHistory {
      * @param answer the checker's verdict on all operations so far
      * @param undecided the number of keys whose check exceeded the step limit
      */
-    record Tally(long done, long updates, long refused, long unknown, Answer answer, long undecided) {}
+    record Tally(long done, long updates, long refused, long unknown, Answer answer, long undecided) {
+        String text() {
+            return String.format(
+                    Locale.ROOT,
+                    "%,d operations (%,d succeeded, %,d failed, %,d indeterminate)",
+                    done + refused + unknown,
+                    done,
+                    refused,
+                    unknown);
+        }
+    }
 
     /** One key with its operations, in invocation order, and its checker. */
     private static final class Key {

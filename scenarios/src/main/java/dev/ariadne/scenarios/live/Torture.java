@@ -246,7 +246,7 @@ public final class Torture implements Closeable {
     /** Reports progress, and checks the properties that must hold at all times. */
     private void watch() {
         LiveHistory.Tally tally = history.tally();
-        progress.accept(time() + "  " + inWords(tally));
+        progress.accept(time() + "  " + tally.text());
         if (tally.answer() == Answer.NOT_LINEARIZABLE) {
             fail("the clients' history is not linearizable");
         }
@@ -292,15 +292,6 @@ public final class Torture implements Closeable {
         return String.format(Locale.ROOT, "%02d:%02d", seconds / 60, seconds % 60);
     }
 
-    private static String inWords(LiveHistory.Tally tally) {
-        return String.format(
-                Locale.ROOT,
-                "%,d operations (%,d rejected, %,d indeterminate)",
-                tally.done() + tally.refused() + tally.unknown(),
-                tally.refused(),
-                tally.unknown());
-    }
-
     /** Reads all keys, saves the results, and checks the complete history again. */
     private void checkHistory() throws IOException {
         int silent = clients.readAll();
@@ -311,7 +302,7 @@ public final class Torture implements Closeable {
         Path file = keep(whole);
         Model<?> model = Models.keyValue();
         Verdict verdict = LinearizabilityChecker.check(model, whole, Limits.steps(CHECKER_STEPS_MAX));
-        tell(inWords(history.tally()) + " on " + history.keys().size() + " keys: "
+        tell(history.tally().text() + " on " + history.keys().size() + " keys: "
                 + switch (verdict.answer()) {
                     case LINEARIZABLE ->
                         silent > 0 ? "linearizable" : "linearizable, and every key was read at the end";

@@ -41,7 +41,8 @@ final class IsolationPage {
         String facts = report.verdict.history().kind().title() + ", "
                 + report.verdict.history().size() + " transactions";
         out.append(beginning(source, facts, title(), report.strongest()));
-        remarks(report.verdict.history().remarks(), out);
+        remarks(List.of(report.counts().text("transaction")), out);
+        remarks(report.remarks(), out);
         models();
         report.shown.forEach(this::anomaly);
         if (report.shown.isEmpty() && report.verdict.decision() == Decision.BROKEN) {

@@ -1,5 +1,7 @@
 package dev.ariadne.checker.transaction.report;
 
+import dev.ariadne.checker.history.OutcomeCounts;
+import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.isolation.IsolationVerdict;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.model.Decision;
@@ -11,6 +13,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Explains an isolation verdict as text, HTML or JSON. */
 public final class IsolationReport implements TransactionReport {
@@ -79,8 +82,26 @@ public final class IsolationReport implements TransactionReport {
         facts.add(strongest());
         facts.add("model " + verdict.history().kind().title() + ", transactions "
                 + verdict.history().size());
-        facts.addAll(verdict.history().remarks());
+        facts.add(counts().text("transaction"));
+        facts.addAll(remarks());
         return facts;
+    }
+
+    OutcomeCounts counts() {
+        TransactionHistory history = verdict.history();
+        return OutcomeCounts.of(IntStream.range(0, history.size()).mapToObj(history::outcome));
+    }
+
+    /** Returns the remarks on how the history was read, and a warning if a pass does not rest on any read. */
+    List<String> remarks() {
+        TransactionHistory history = verdict.history();
+        List<String> remarks = new ArrayList<>(history.remarks());
+        if (decision() == Decision.HOLDS
+                && IntStream.range(0, history.steps())
+                        .noneMatch(step -> history.isRead(step) && history.ok(history.transactionOf(step)))) {
+            remarks.add("warning: no committed transaction has a read, so the verdict says little");
+        }
+        return remarks;
     }
 
     /** Returns whether there was nothing to check. */

@@ -1,12 +1,15 @@
 package dev.ariadne.checker.transaction.workload;
 
 import dev.ariadne.checker.edn.EdnWriter;
+import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.transaction.model.Decision;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The findings of a workload check, grouped by kind, with descriptions of the first few of each. */
@@ -20,6 +23,7 @@ public final class Findings {
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final Map<String, @Nullable Object> facts = new LinkedHashMap<>();
     private @Nullable String undecided;
+    private OutcomeCounts counts = new OutcomeCounts(0, 0, 0);
 
     /** Records a violation. */
     void forbidden(String kind, @Nullable Object subject, String words) {
@@ -48,6 +52,17 @@ public final class Findings {
     /** Makes the verdict unknown for the given reason, unless there is a violation. */
     void undecided(String why) {
         undecided = why;
+    }
+
+    /** Counts the outcomes of the history that was checked. */
+    void count(History history) {
+        counts = OutcomeCounts.of(history);
+    }
+
+    /** Returns the numbers of successful, failed and indeterminate operations. */
+    @Internal
+    public OutcomeCounts counts() {
+        return counts;
     }
 
     public Decision decision() {

@@ -16,7 +16,7 @@ public final class Workloads {
      * @throws IllegalArgumentException if the workload does not exist or does not support one of the operations
      */
     public static Findings check(String name, History history, WorkloadOptions options) {
-        return switch (name) {
+        Findings findings = switch (name) {
             case "bank" -> Bank.check(history, options);
             case "set-full" -> SetFull.check(history, options);
             case "long-fork" -> LongFork.check(history, options);
@@ -25,5 +25,7 @@ public final class Workloads {
             default ->
                 throw new IllegalArgumentException("no workload '" + name + "'; there are " + String.join(", ", NAMES));
         };
+        findings.count(history);
+        return findings;
     }
 }

@@ -7,6 +7,7 @@ import dev.ariadne.checker.edn.Symbol;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.checker.model.AnyFirst;
 import dev.ariadne.checker.model.Model;
@@ -38,6 +39,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -56,7 +58,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "2:usage error, unreadable file, or engines that disagree",
             "1:not linearizable, or the isolation level is violated",
-            "3:unknown, for example because the step budget ran out",
+            "3:unknown, for example because the step budget ran out or no operation succeeded",
             "0:linearizable, or the isolation level holds"
         })
 public class CheckCommand extends BaseCommand implements Callable<Integer> {
@@ -69,6 +71,11 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
     private static final long STEPS_EACH = 100;
 
     private static final String NOTHING = ": no operation was found, so there is nothing to check";
+
+    /** The functions that need not observe anything to succeed. */
+    private static final Set<String> WRITES = Set.of("write", "put", "append", "add", "enqueue", "delete", "remove");
+
+    private static final Set<String> READS = Set.of("read", "get", "dequeue");
 
     /** The value of {@code --initial} that allows any initial state. */
     private static final Symbol UNKNOWN = new Symbol("unknown");
@@ -257,7 +264,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
                 return refuse(name + NOTHING);
             }
             Decision decision = wanted.check(prefix(name), recording.history(), !noCertificate, out());
-            recording.remarks().forEach(out()::println);
+            withReadWarning(recording, End.of(decision)).remarks().forEach(out()::println);
             return End.of(decision);
         });
     }
@@ -363,8 +370,25 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             return refuse(name + ": engines disagree, so one of them is wrong: " + disagreement);
         }
         End end = print(name, history, verdicts, options);
+        recording = withReadWarning(recording, end);
         recording.remarks().forEach(out()::println);
         return explain(name, model, recording, verdicts.verdict(), end);
+    }
+
+    /** Adds a warning to a pass that rests on no observed value. Writes alone can be ordered in any way. */
+    private static Recording withReadWarning(Recording recording, End end) {
+        if (end != End.LINEARIZABLE || recording.history().operations().stream().anyMatch(CheckCommand::observes)) {
+            return recording;
+        }
+        List<String> remarks = new ArrayList<>(recording.remarks());
+        remarks.add("warning: no successful read returned a value, so the verdict says little");
+        return new Recording(recording.history(), remarks);
+    }
+
+    private static boolean observes(Operation operation) {
+        return operation.ok()
+                && !WRITES.contains(operation.function())
+                && (operation.output() != null || !READS.contains(operation.function()));
     }
 
     /** Runs a check, and turns input errors into one-line messages. */
@@ -441,9 +465,12 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
     private End print(String name, History history, EngineVerdicts verdicts, ModelOptions options) {
         Verdict verdict = verdicts.verdict();
         String key = verdict.key() == null ? "" : ", key " + EdnWriter.excerpt(verdict.key());
+        OutcomeCounts counts = OutcomeCounts.of(history);
+        boolean isVacuous = counts.succeeded() == 0;
         out().println(prefix(name)
                 + switch (verdict.answer()) {
-                    case LINEARIZABLE -> "linearizable";
+                    case LINEARIZABLE ->
+                        isVacuous ? "unknown: no operation succeeded, so there is nothing to check" : "linearizable";
                     case NOT_LINEARIZABLE ->
                         "not linearizable" + key + ": no order explains "
                                 + completion(history, verdict.event().orElseThrow());
@@ -456,8 +483,9 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
                     + (missing ? ", unknown: " + wellUpTo(each) : ""));
         });
         out().println("model " + modelName + inWords(options));
+        out().println(counts.text("operation"));
         return switch (verdict.answer()) {
-            case LINEARIZABLE -> End.LINEARIZABLE;
+            case LINEARIZABLE -> isVacuous ? End.UNKNOWN : End.LINEARIZABLE;
             case NOT_LINEARIZABLE -> End.NOT_LINEARIZABLE;
             case UNKNOWN -> End.UNKNOWN;
         };

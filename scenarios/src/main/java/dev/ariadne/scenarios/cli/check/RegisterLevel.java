@@ -4,6 +4,7 @@ import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.search.CausalRegisters;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionReader;
@@ -38,6 +39,12 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
         if (repeated != null) {
             out.println(prefix + "unknown whether " + name + ": " + EdnWriter.excerpt(repeated)
                     + " is written more than once, so reads of it are ambiguous");
+            printFacts(history, out);
+            return Decision.UNKNOWN;
+        }
+        if (OutcomeCounts.of(history).succeeded() == 0) {
+            out.println(prefix + "unknown whether " + name + ": no operation succeeded");
+            printFacts(history, out);
             return Decision.UNKNOWN;
         }
         if (name.equals("causal")) {
@@ -47,7 +54,7 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
         IsolationReport report = new IsolationReport(
                 IsolationChecker.check(TransactionReader.of(transactions(history), ObjectKind.RW_REGISTER), model));
         out.println(prefix + report.headline().replace(model.title(), name));
-        out.println("model register, operations " + history.operations().size());
+        printFacts(history, out);
         if (explain && !report.text().isEmpty()) {
             out.println();
             out.println(report.text().stripTrailing());
@@ -72,8 +79,13 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
                     + EdnWriter.excerpt(broken.read().output()) + " at event "
                     + broken.read().invoked().event() + ", " + why);
         }
-        out.println("model register, operations " + history.operations().size());
+        printFacts(history, out);
         return broken == null ? Decision.HOLDS : Decision.BROKEN;
+    }
+
+    private static void printFacts(History history, PrintWriter out) {
+        out.println("model register, operations " + history.operations().size());
+        out.println(OutcomeCounts.of(history).text("operation"));
     }
 
     /** Returns whether an operation is a write, or a read with a known result. */

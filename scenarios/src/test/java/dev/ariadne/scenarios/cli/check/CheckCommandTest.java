@@ -26,7 +26,8 @@ class CheckCommandTest extends CheckFixture {
                 .containsExactly(
                         "linearizable",
                         "engine " + engine + ", operations 1, partitions 1, steps 1",
-                        "model cas-register, a failed cas did not happen, a nil read is ignored");
+                        "model cas-register, a failed cas did not happen, a nil read is ignored",
+                        "1 operation: 1 succeeded, 0 failed, 0 indeterminate");
         assertThat(err.toString()).isEmpty();
     }
 
@@ -39,7 +40,8 @@ class CheckCommandTest extends CheckFixture {
                 .containsExactly(
                         "not linearizable: no order explains event 1, where process 0 completes :read with 1",
                         "engine " + engine + ", operations 1, partitions 1, steps 1",
-                        "model cas-register, a failed cas did not happen, a nil read is ignored");
+                        "model cas-register, a failed cas did not happen, a nil read is ignored",
+                        "1 operation: 1 succeeded, 0 failed, 0 indeterminate");
     }
 
     @Test
@@ -159,7 +161,7 @@ class CheckCommandTest extends CheckFixture {
         assertThat(run(bad, options, good)).isEqualTo(1);
         out.getBuffer().setLength(0);
         assertThat(run(open, options + " %s --no-certificate", bad, damaged)).isEqualTo(2);
-        assertThat(out.toString().lines().filter(line -> !line.startsWith("engine") && !line.startsWith("model")))
+        assertThat(out.toString().lines().filter(line -> !line.matches("(engine|model|\\d+ operations?:) .*")))
                 .containsExactly(
                         bad + ": not linearizable: no order explains event 1, where process 0 completes :read with 2",
                         open + ": unknown: more than 1 steps; all completions before event 3 have an order");
@@ -179,7 +181,8 @@ class CheckCommandTest extends CheckFixture {
                         "engine knossos-linear, operations 1, partitions 1, steps 1",
                         "engine knossos-wgl, operations 1, partitions 1, steps 1",
                         "engine knossos, operations 1, partitions 1, steps 1",
-                        "model register, a nil read is ignored");
+                        "model register, a nil read is ignored",
+                        "1 operation: 1 succeeded, 0 failed, 0 indeterminate");
     }
 
     @Test
@@ -196,15 +199,17 @@ class CheckCommandTest extends CheckFixture {
                 .isEqualTo(1);
         assertThat(check(history, model + " --no-certificate --failed-cas observe"))
                 .isEqualTo(1);
-        assertThat(out.toString().lines().skip(3))
+        assertThat(out.toString().lines().skip(5))
                 .containsExactly(
                         "not linearizable: no order explains event 3, where process 0 completes :read with nil",
                         "engine auto, operations 1, partitions 1, steps 1",
                         "model cas-register, a failed cas did not happen, a nil read found nothing",
+                        "2 operations: 1 succeeded, 1 failed, 0 indeterminate",
                         "not linearizable: no order explains event 1, where process 0 completes :cas [0 1], which"
                                 + " failed",
                         "engine auto, operations 2, partitions 1, steps 0",
-                        "model cas-register, a failed cas found another value, a nil read is ignored");
+                        "model cas-register, a failed cas found another value, a nil read is ignored",
+                        "2 operations: 1 succeeded, 1 failed, 0 indeterminate");
     }
 
     @Test

@@ -1,0 +1,84 @@
+package dev.ariadne.scenarios.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a verdict says how much it has checked. */
+class CheckCountsTest extends CheckFixture {
+    private static final String STALE_READ = """
+            {"client":0,"op":"write","input":1,"call":1,"return":2,"error":"@"}
+            {"client":1,"op":"write","input":2,"call":3,"return":4,"error":"@"}
+            {"client":2,"op":"read","output":1,"call":5,"return":6,"error":"@"}
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        register        | read | 0           | operations   | 0
+        register        | read | 7           | operations   | 1
+        rw-register     | txn  | [[:r 1 nil]] | transactions | 0
+        rw-register     | txn  | [[:r 1 7]]  | transactions | 1
+        bank --total 10 | read | {0 10}      | operations   | 0
+        """)
+    void every_output_has_the_counts(String model, String function, String value, String noun, int exitCode)
+            throws IOException {
+        StringBuilder history = new StringBuilder();
+        for (String type : new String[] {"ok", "fail", "fail", "info", "info", "info"}) {
+            String event = "{:process 0 :type :%s :f :" + function + " :value " + value + "}\n";
+            history.append(event.formatted("invoke")).append(event.formatted(type));
+        }
+        Path page = directory.resolve("page.html");
+        Path data = directory.resolve("data.json");
+        String options = "--model " + model + (model.equals("register") ? " --initial 0" : "");
+
+        assertThat(check(history.toString(), options + " --html %s --json %s", page, data))
+                .isEqualTo(exitCode);
+
+        String counts = "6 " + noun + ": 1 succeeded, 2 failed, 3 indeterminate";
+        assertThat(out.toString().lines()).contains(counts).noneMatch(line -> line.startsWith("warning"));
+        assertThat(page).content().contains(counts);
+        assertThat(data).content().contains("\"outcomes\":{\"succeeded\":1,\"failed\":2,\"indeterminate\":3}");
+    }
+
+    @Test
+    void empty_errors_do_not_hide_a_stale_read() throws IOException {
+        assertThat(check(STALE_READ.replace("@", ""), "--model register")).isEqualTo(1);
+        assertThat(out.toString()).contains("3 succeeded", "stale read: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --level sequential", " --level causal"})
+    void history_without_a_success_exits_with_3(String level) throws IOException {
+        assertThat(check(STALE_READ.replace("@", "connection refused"), "--model register" + level))
+                .isEqualTo(3);
+        assertThat(out.toString())
+                .startsWith("unknown")
+                .contains("no operation succeeded", "3 operations: 0 succeeded, 0 failed, 3 indeterminate");
+    }
+
+    @Test
+    void reports_do_not_call_a_history_without_a_success_linearizable() throws IOException {
+        Path page = directory.resolve("page.html");
+        Path data = directory.resolve("data.json");
+        check(STALE_READ.replace("@", "timeout"), "--model register --html %s --json %s", page, data);
+        assertThat(page).content().contains("<h1>Unknown</h1>", "No operation succeeded");
+        assertThat(data).content().contains("\"answer\":\"UNKNOWN\"").doesNotContain("LINEARIZABLE");
+    }
+
+    @Test
+    void pass_without_a_successful_read_has_a_warning() throws IOException {
+        String history = STALE_READ.replaceFirst("@", "").replace("@", "timeout");
+        assertThat(check(history, "--model register")).isZero();
+        String append = "{:process 0 :type :%s :value [[:append :x 1]]}";
+        assertThat(check(append.formatted("invoke") + append.formatted("ok"), "--model list-append"))
+                .isZero();
+        assertThat(out.toString())
+                .contains(
+                        "warning: no successful read returned a value", "warning: no committed transaction has a read");
+    }
+}
