@@ -283,8 +283,9 @@ public final class JepsenReader {
     }
 
     private boolean hasOutcomeField() {
-        return event.extras.keySet().stream()
-                .anyMatch(field -> outcomeFields.computeIfAbsent(field, OutcomeSignal::canContradictSuccess));
+        return event.extras.entrySet().stream()
+                .filter(field -> field.getValue() != null && !"".equals(field.getValue()))
+                .anyMatch(field -> outcomeFields.computeIfAbsent(field.getKey(), OutcomeSignal::canContradictSuccess));
     }
 
     private @Nullable Object answer(Operation operation, boolean paired) {

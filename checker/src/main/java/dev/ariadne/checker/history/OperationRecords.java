@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,6 @@ final class OperationRecords {
 
     /** Suffixes that the names of time members may have. */
     private static final Pattern UNIT = Pattern.compile("(time|timestamp|ts|at|nanos|micros|millis|ns|us|ms)$");
-
-    private static final Pattern SEPARATORS = Pattern.compile("^.*/|[_-]");
 
     static final List<String> READS = List.of("read", "get", "dequeue");
 
@@ -69,7 +68,8 @@ final class OperationRecords {
 
     private EventSource events(List<RawEvent> records) {
         for (RawEvent record : records) {
-            if (time(record.others, CALL) == null) {
+            record.time = time(record.others, CALL);
+            if (record.time == null) {
                 throw source.error(record.position, "the operation has no call time");
             }
         }
@@ -83,8 +83,7 @@ final class OperationRecords {
     }
 
     private static long call(RawEvent record) {
-        Long call = time(record.others, CALL);
-        return call == null ? Long.MIN_VALUE : call;
+        return (Long) Objects.requireNonNull(record.time);
     }
 
     private FileFacts facts(List<RawEvent> records) {
@@ -212,7 +211,10 @@ final class OperationRecords {
     /** Normalizes a member's name by removing its namespace and separators and converting it to lower case. */
     static String normal(@Nullable Object field) {
         String name = String.valueOf(RawEvent.name(field));
-        return SEPARATORS.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
+        return name.substring(name.lastIndexOf('/') + 1)
+                .replace("_", "")
+                .replace("-", "")
+                .toLowerCase(Locale.ROOT);
     }
 
     private static @Nullable Object find(Map<String, Object> members, List<String> names) {

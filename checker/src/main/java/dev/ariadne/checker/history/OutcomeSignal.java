@@ -62,11 +62,11 @@ public enum OutcomeSignal {
     private static final Pattern MISMATCH_WORD =
             Pattern.compile("(cas|value)?mismatch|(cas|compare|precondition)failed");
     private static final Pattern MISSING_KEY_WORD = Pattern.compile(
-            "(err|error)?(404)?(notfound|missing|absent)(error|exception)?|redisnil|.*(nokey|nosuchkey|nonode"
+            "(err|error)?(404)?(notfound|missing|absent)(error|exception)?|redisnil|.*(nokey|nosuchkey|unknownkey|nonode"
                     + "(exception|error|for).*|keyerror.*|key.*(notfound|doesnotexist).*)");
 
     // These patterns find parts of such values.
-    private static final Pattern LOST_RESPONSE = Pattern.compile("timed?out|deadline|unknown|indeterminate|maybe"
+    private static final Pattern LOST_RESPONSE = Pattern.compile("timed?out|deadline|unknown(?!key)|indeterminate|maybe"
             + "|ambiguous|unavailable|cancel|interrupt|reset|closed|brokenpipe|connection(lost|loss|abort)|eof");
     private static final Pattern NOT_FOUND = Pattern.compile("notfound|notexist|nosuch|norows");
     private static final Pattern SERVER = Pattern.compile("leader|host|server|route|session");
@@ -109,7 +109,10 @@ public enum OutcomeSignal {
 
     /** Handles flags such as {@code timeout}, and names that only resemble those of outcomes. */
     private static OutcomeSignal ofOther(String name, @Nullable Object value) {
-        boolean isTrue = is(TRUE_WORD, word(value));
+        if (value == null || (value instanceof Number number && number.doubleValue() != 1)) {
+            return NONE;
+        }
+        boolean isTrue = !(value instanceof Map || value instanceof List) && is(TRUE_WORD, word(value));
         if (isTrue && name.equals("timeout") && value instanceof Number) {
             return UNCLEAR; // a flag, or a limit of one second
         }
@@ -175,7 +178,7 @@ public enum OutcomeSignal {
             return INDETERMINATE;
         }
         if (is(MISSING_KEY_WORD, word) || word.equals("404")) {
-            return MISSING_KEY;
+            return has(SERVER, word) ? MISSING_SOMETHING : MISSING_KEY;
         }
         if (has(NOT_FOUND, word) && !has(SERVER, word)) {
             return MISSING_SOMETHING;

@@ -108,8 +108,17 @@ final class RecordedResponse {
             }
         } else if (FOUND.contains(name) && value instanceof Boolean found) {
             keyIsAbsent = !found;
-        } else if (OutcomeSignal.of(member.field, value) != NONE) {
-            signal(OutcomeSignal.of(member.field, value), member);
+        } else {
+            addOther(member);
+        }
+    }
+
+    private void addOther(Member member) {
+        String name = member.name();
+        Object value = member.value;
+        OutcomeSignal signal = OutcomeSignal.of(member.field, value);
+        if (signal != NONE) {
+            signal(signal, member);
         } else if (value instanceof Map<?, ?> parts && !OperationRecords.INPUT.contains(name) && hasError(parts)) {
             signal(UNCLEAR, member);
         } else if (member.nested && !METADATA.contains(name) && !OutcomeSignal.isEmpty(value)) {
@@ -235,9 +244,9 @@ final class RecordedResponse {
         if (isCas()) {
             boolean isExplicit = output instanceof Boolean || output instanceof List;
             if (has(MISMATCH) || has(NOT_OK)) {
-                return output instanceof List ? output : Boolean.FALSE;
+                return output instanceof List ? output : false;
             }
-            return has(SUCCESS) && !isExplicit ? Boolean.TRUE : output;
+            return has(SUCCESS) && !isExplicit ? true : output;
         }
         if (observesKey() && (has(MISSING_KEY) || keyIsAbsent)) {
             if (isRead() && !OutcomeSignal.isEmpty(output) && file.written.contains(output)) {

@@ -129,6 +129,7 @@ class RecordedOutcomesTest {
         put    | "status":200,"success":false                      | "status" = 200 contradicts "success" = false
         get    | "ok":false,"output":"1"                           | "ok" = false contradicts "output" = "1"
         get    | "output":{"ok":false}                             | a missing key or an error
+        get    | "error":"leader of key x not found"               | a missing key or an error
         get    | "error":"bucket not found"                        | a missing key or an error
         get    | "output":{"Err":"","Data":"1"}                    | "Data" = "1" but no "value"
         cas    | "ok":false                                        | a false comparison
