@@ -264,7 +264,7 @@ public final class JepsenReader {
         if (event.extras.isEmpty() || !hasOutcomeField()) {
             return;
         }
-        FileFacts facts = new FileFacts(Collections.singleton(operation.input()), false);
+        FileFacts facts = new FileFacts(Collections.singleton(operation.input()), false, function -> true);
         RecordedResponse response = new RecordedResponse(source, event, operation.function(), facts);
         String denial = response.denialOfSuccess(answer);
         if (denial == null) {

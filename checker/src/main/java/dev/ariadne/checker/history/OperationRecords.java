@@ -5,6 +5,7 @@ import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.RecordedResponse.FileFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +108,18 @@ final class OperationRecords {
         results.removeAll(written);
         boolean resultIsStatus = !results.isEmpty()
                 && results.stream().allMatch(result -> OutcomeSignal.ofStatus(result) != OutcomeSignal.UNCLEAR);
-        return new FileFacts(written, resultIsStatus);
+        FileFacts values = new FileFacts(written, resultIsStatus, function -> true);
+        Map<String, Boolean> successes = new HashMap<>();
+        return new FileFacts(
+                written,
+                resultIsStatus,
+                function -> successes.computeIfAbsent(function, unused -> reportsSuccess(records, function, values)));
+    }
+
+    private boolean reportsSuccess(List<RawEvent> records, String function, FileFacts facts) {
+        return records.stream()
+                .filter(record -> function.equals(functionName(members(record))))
+                .anyMatch(record -> new RecordedResponse(source, record, function, facts).reportsSuccess());
     }
 
     /** Returns a record's members, with the parts of its input if that is a request instead of a value to store. */

@@ -1,5 +1,7 @@
 package dev.ariadne.checker.history;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,10 +15,9 @@ public record OutcomeCounts(int succeeded, int failed, int indeterminate) {
     }
 
     public static OutcomeCounts of(Stream<Outcome> outcomes) {
-        int[] counts = new int[Outcome.values().length];
-        outcomes.forEach(outcome -> counts[outcome.ordinal()]++);
-        return new OutcomeCounts(
-                counts[Outcome.OK.ordinal()], counts[Outcome.FAIL.ordinal()], counts[Outcome.UNKNOWN.ordinal()]);
+        Multiset<Outcome> counts = EnumMultiset.create(Outcome.class);
+        outcomes.forEach(counts::add);
+        return new OutcomeCounts(counts.count(Outcome.OK), counts.count(Outcome.FAIL), counts.count(Outcome.UNKNOWN));
     }
 
     /** Returns a line such as "3 operations: 2 succeeded, 0 failed, 1 indeterminate" for the noun "operation". */

@@ -20,6 +20,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +36,9 @@ final class RecordedResponse {
      *
      * @param written the values that operations write; an output that equals one of them is data
      * @param resultIsStatus whether the writes have a status in their member {@code result}
+     * @param reportsSuccess whether some record of a function explicitly reports a success
      */
-    record FileFacts(Set<Object> written, boolean resultIsStatus) {}
+    record FileFacts(Set<Object> written, boolean resultIsStatus, Predicate<String> reportsSuccess) {}
 
     /** A member of a record. A nested member is part of an output, such as {@code {"Value": "1", "Err": ""}}. */
     private record Member(String field, @Nullable Object value, boolean nested) {
@@ -222,10 +224,16 @@ final class RecordedResponse {
             return Outcome.OK;
         }
         reject(observesKey() && mayBeResult ? flag : null, "a missing key or an error");
+        boolean mayBeUnused = mayBeResult && !file.reportsSuccess.test(function);
+        reject(mayBeUnused ? flag : null, "a failure or an unused field, because it is never true for this function");
         if (isRead() && !OutcomeSignal.isEmpty(firstOutput())) {
             throw error(text(flag) + " contradicts " + text(outputs.get(0)) + "; remove the member that is wrong");
         }
         return Outcome.UNKNOWN;
+    }
+
+    boolean reportsSuccess() {
+        return has(SUCCESS);
     }
 
     /** Returns the outcome of an operation that has no return time. */

@@ -57,7 +57,7 @@ class RecordedOutcomesTest {
         put    | "output":{"ok":false,"exists":false,"unknown":false} | OK
         put    | "output":{"ok":false,"exists":false,"unknown":true}  | UNKNOWN
         put    | "ok":false                                        | UNKNOWN
-        put    | "success":"False","error":""                      | UNKNOWN
+        put    | "success":"False"                                 | UNKNOWN
         put    | "timed_out":true                                  | UNKNOWN
         put    | "outcome":"timeout"                               | UNKNOWN
         put    | "result":"error"                                  | UNKNOWN
@@ -124,6 +124,8 @@ class RecordedOutcomesTest {
         put    | "message":"request timed out"                     | "message" = "request timed out"
         put    | "meta":{"error":"boom"}                           | "meta" = {"error" "boom"}
         put    | "output":"ERR read only"                          | "output" = "ERR read only"
+        put    | "ok":false,"error":""                             | a failure or an unused field
+        put    | "output":{"Value":"","Ok":false}                  | a failure or an unused field
         put    | "result":false                                    | "result" = false
         put    | "ok":true,"error":{}                              | "ok" = true contradicts "error" = {}
         put    | "status":200,"success":false                      | "status" = 200 contradicts "success" = false
@@ -139,6 +141,17 @@ class RecordedOutcomesTest {
                 .isInstanceOf(EdnException.class)
                 .hasMessageStartingWith("in:2:1: ")
                 .hasMessageContaining(words);
+    }
+
+    @Test
+    void false_flag_is_an_outcome_if_the_function_also_sets_it() {
+        String records = """
+                {"op":"put","value":1,"output":{"ok":false},"call":1,"return":2}
+                {"op":"put","value":2,"output":{"ok":true},"call":3,"return":4}
+                """;
+        assertThat(JepsenReader.parse("in", records, false).operations())
+                .extracting(Operation::outcome)
+                .containsExactly(Outcome.UNKNOWN, Outcome.OK);
     }
 
     @Test
