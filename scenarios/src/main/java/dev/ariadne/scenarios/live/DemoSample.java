@@ -86,7 +86,6 @@ record DemoSample(
         json.put("p99", rounded(meter.p99Millis()));
         json.put("judged", judged());
         json.put("updates", tally.updates());
-        json.put("succeeded", tally.done());
         json.put("failed", tally.refused());
         json.put("unknown", tally.unknown());
         json.put("undecided", tally.undecided());
