@@ -42,6 +42,15 @@ public final class KvClient {
     /** An attempt at the announced leader gets this much extra time for each byte, which allows for a link of 16 kB/s. */
     private static final long NANOS_PER_BYTE = 62_500;
 
+    /**
+     * The longest wait of one request of a split watch. A silent node delays a watch by this time and the timeout of an
+     * attempt. A lower value costs more requests while nothing changes.
+     */
+    private static final long WATCH_REQUEST_NANOS = 2_000_000_000;
+
+    /** A wait of about a century, which cannot make a deadline overflow. */
+    private static final long PATIENCE_NANOS_MAX = Long.MAX_VALUE / 3;
+
     private final ClientConfig config;
     private final long id;
     private final RandomGenerator random;
@@ -70,6 +79,9 @@ public final class KvClient {
 
     /** See {@link #useForwarding}. */
     private boolean forwards;
+
+    /** See {@link #splitWatches}. */
+    private boolean splitsWatches;
 
     /** The node in whose process this client runs, if any. A request to that node cannot get lost. */
     private @Nullable NodeId local;
@@ -139,6 +151,9 @@ public final class KvClient {
         /** Whether a server has rejected the operation permanently, so that the client only awaits its earlier attempts. */
         boolean isRejected;
 
+        /** The time from which a watch may end without a change. */
+        long waitEnd;
+
         Call(Operation operation, boolean isAnywhere, NodeId target, long deadline) {
             this.operation = operation;
             this.isAnywhere = isAnywhere;
@@ -177,6 +192,15 @@ public final class KvClient {
     @Internal
     public void useForwarding() {
         forwards = true;
+    }
+
+    /**
+     * Makes the client send a long watch as a series of short requests, so that it notices a silent node. Each request
+     * continues after the revision of the previous result.
+     */
+    @Internal
+    public void splitWatches() {
+        splitsWatches = true;
     }
 
     /** Names the node in whose process this client runs. */
@@ -244,6 +268,10 @@ public final class KvClient {
         Call started =
                 new Call(operation, isAnywhere, isAnywhere ? anyNode() : leader, now + nanosMax + patience(operation));
         call = started;
+        started.waitEnd = now + patience(operation);
+        if (splitsWatches && operation instanceof KvOperation.Watch && unreachable.at(now).contains(started.target)) {
+            started.target = after(started.target);
+        }
         boolean opensSession = operation instanceof KvOperation.Update && session == 0;
         return begin(started, now, opensSession ? new Command.OpenSession() : body(operation));
     }
@@ -360,7 +388,24 @@ public final class KvClient {
             session = 0; // the session held the only record of the earlier attempts
             return finish(new Outcome.Unknown());
         }
+        if (splitsWatches
+                && call.body instanceof KvOperation.Watch watch
+                && result instanceof Result.Changes found
+                && found.changes().isEmpty()
+                && now < call.waitEnd) {
+            return continueWatch(call, now, watch.from(found.revision()));
+        }
         return finish(new Outcome.Done(result));
+    }
+
+    /**
+     * Sends the next request at once, because the node could forget changes during a pause. The client backs off only if
+     * the node has not waited, so that the requests cannot form a busy loop.
+     */
+    private Optional<Action> continueWatch(Call call, long now, KvOperation.Watch rest) {
+        prepare(call, rest);
+        call.timeouts = 0;
+        return now - call.sentAt < rest.waitNanos() / 2 ? later(call, now) : send(call, now);
     }
 
     private Optional<Action> onRefusal(Call call, long now, @Nullable NodeId hint) {
@@ -460,6 +505,10 @@ public final class KvClient {
         call.unrefused.add(attempt);
         call.inFlight = true;
         call.sentAt = now;
+        if (splitsWatches && call.body instanceof KvOperation.Watch watch) {
+            long waitNanos = Math.max(0, Math.min(call.waitEnd - now, WATCH_REQUEST_NANOS));
+            call.body = new KvOperation.Watch(watch.prefix(), watch.after(), watch.limit(), waitNanos);
+        }
         call.isAtAnnouncedLeader = call.target.equals(announced);
         int doublings = forwards ? Math.min(call.timeouts / nodes.size(), DOUBLINGS_MAX) : 0;
         call.alarm = now + (config.attemptNanos() << doublings) + patience(call.body);
@@ -468,7 +517,7 @@ public final class KvClient {
 
     /** Returns the extra time that the request allows the server to take: a watch's wait time, and otherwise zero. */
     private static long patience(Object asked) {
-        return asked instanceof KvOperation.Watch watch ? watch.waitNanos() : 0;
+        return asked instanceof KvOperation.Watch watch ? Math.min(watch.waitNanos(), PATIENCE_NANOS_MAX) : 0;
     }
 
     private Optional<Action> elsewhereLater(Call call, long now) {

@@ -48,6 +48,7 @@ final class ClientSession {
     ClientSession(ClientConfig config, boolean forwards) {
         core = new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong()));
         core.renewExpiredSessions();
+        core.splitWatches();
         if (forwards) {
             core.useForwarding();
         }
