@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  * @param overdueNanos the time after which the client tries again, and the transport distrusts the connection
  * @param nanosMax how long the transport still accepts the reply
  * @param errors receives the reason if the attempt ends without a reply from the server
+ * @param cancellation aborts the transmission if its client is closed
  */
 record Attempt(
         NodeId to,
@@ -23,7 +24,13 @@ record Attempt(
         long overdueNanos,
         long nanosMax,
         RpcOptions options,
-        Consumer<IOException> errors) {
+        Consumer<IOException> errors,
+        Cancellation cancellation) {
+    /** Creates an attempt that is never aborted. */
+    Attempt(NodeId to, KvRequest request, long overdueNanos, long nanosMax, RpcOptions options, Consumer<IOException> errors) {
+        this(to, request, overdueNanos, nanosMax, options, errors, new Cancellation());
+    }
+
     /** Returns an attempt with a single timeout, which the receiver does not forward. */
     static Attempt direct(NodeId to, KvRequest request, long nanosMax) {
         return new Attempt(to, request, nanosMax, nanosMax, RpcOptions.DEFAULT, error -> {});
@@ -43,7 +50,9 @@ record Attempt(
         }
         Attempt first = batch.get(0);
         RpcOptions options = new RpcOptions(waitNanos, List.copyOf(forwardTo));
-        return new Attempt(first.to, first.request, overdueNanos, nanosMax, options, first.errors);
+        boolean hasOneClient = batch.stream().allMatch(attempt -> attempt.cancellation.equals(first.cancellation));
+        Cancellation cancellation = hasOneClient ? first.cancellation : new Cancellation();
+        return new Attempt(first.to, first.request, overdueNanos, nanosMax, options, first.errors, cancellation);
     }
 
     KvReply refused(KvReply.Reason reason) {

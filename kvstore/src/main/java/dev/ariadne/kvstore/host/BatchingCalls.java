@@ -19,13 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transport that combines concurrent updates and gets into batched HTTP requests. A call is sent immediately unless
  * the maximum number of batches is already in flight to its server. Calls that had to wait are sent together, so
  * batches grow with the load and no timer is needed.
  *
- * <p>This class is thread-safe. Its threads exit after they have been idle for a minute.
+ * <p>This class is thread-safe. It uses the threads and connections of its {@link HttpCalls}.
  */
 public final class BatchingCalls implements Calls, AsyncCalls {
     /**
@@ -53,6 +54,9 @@ public final class BatchingCalls implements Calls, AsyncCalls {
         }
     }
 
+    /** The owner of the threads and connections, or null in a test. */
+    final @Nullable HttpCalls http;
+
     private final Function<Attempt, CompletableFuture<KvReply>> alone;
     private final BatchSender carrier;
     private final Executor senders;
@@ -61,10 +65,15 @@ public final class BatchingCalls implements Calls, AsyncCalls {
 
     /** Creates a transport to the same servers as {@code http}. The servers must support {@code POST /v1/batch}. */
     public BatchingCalls(HttpCalls http) {
-        this(http::sendAsync, http.carrier(), CallbackExecutor.daemonThreads("kv-batches"));
+        this(http::sendAsync, http.carrier(), http.threads, http);
     }
 
     BatchingCalls(Function<Attempt, CompletableFuture<KvReply>> alone, BatchSender carrier, Executor senders) {
+        this(alone, carrier, senders, null);
+    }
+
+    private BatchingCalls(Function<Attempt, CompletableFuture<KvReply>> alone, BatchSender carrier, Executor senders, @Nullable HttpCalls http) {
+        this.http = http;
         this.senders = senders;
         callbacks = new CallbackExecutor(senders);
         this.alone = alone;
@@ -158,7 +167,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
             sendNext();
         }
 
-        /** Takes the next batch from the queue. An overdue call is refused, because its client has already tried again. */
+        /** Takes the next batch from the queue. An overdue call is refused, because its client has already tried again. So is a call of a closed client. */
         private synchronized List<Call> take() {
             isGathering = false;
             List<Call> calls = new ArrayList<>();
@@ -170,7 +179,7 @@ public final class BatchingCalls implements Calls, AsyncCalls {
                     && (calls.isEmpty()
                             || calls.get(0).isDirect() == waiting.element().isDirect())) {
                 Call call = waiting.remove();
-                if (now - call.queuedAt >= call.attempt.overdueNanos()) {
+                if (now - call.queuedAt >= call.attempt.overdueNanos() || call.attempt.cancellation().isCancelled()) {
                     callbacks.execute(() -> call.reply.complete(call.attempt.refused(KvReply.Reason.BUSY)));
                 } else if (!call.reply.isDone()) {
                     calls.add(call);

@@ -11,6 +11,7 @@ import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.membership.NodeId;
+import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,22 +32,25 @@ import java.util.function.Supplier;
  * <p>With {@link HttpCalls}, an interrupt ends the operation at once, as if it had timed out. With another transport,
  * the operation continues. The thread stays interrupted in both cases.
  */
-public final class BlockingKvClient {
+public final class BlockingKvClient implements Closeable {
     /** How long an operation waits beyond its deadline for the transport, which may report that nothing was sent. */
     private static final long GRACE_NANOS = nanos(50);
 
-    /** These threads wait for the replies, so that the caller can try another node without abandoning an attempt. */
-    private static final Executor SENDERS = CallbackExecutor.daemonThreads("kv-client-calls");
-
     private final Duration timeout;
     private final Calls calls;
+    private final TransportLease lease;
     private final ClientSession session;
     private final long origin = System.nanoTime();
 
     public BlockingKvClient(ClientConfig config, Calls calls) {
+        this(config, calls, TransportLease.shared(calls));
+    }
+
+    private BlockingKvClient(ClientConfig config, Calls calls, TransportLease lease) {
         this.calls = calls;
+        this.lease = lease;
         timeout = Duration.ofNanos(config.operationNanos());
-        session = new ClientSession(config, calls instanceof HttpCalls || calls instanceof BatchingCalls);
+        session = new ClientSession(config, calls instanceof HttpCalls || calls instanceof BatchingCalls, lease.requests);
     }
 
     /** Like {@link #connect(Access, String...)}, for plain HTTP without credentials. */
@@ -63,7 +66,8 @@ public final class BlockingKvClient {
      */
     public static BlockingKvClient connect(Access access, String... addresses) {
         Map<NodeId, Address> servers = HttpCalls.numbered(access, addresses);
-        return new BlockingKvClient(patient(List.copyOf(servers.keySet())), HttpCalls.to(servers, access));
+        HttpCalls calls = HttpCalls.to(servers, access);
+        return new BlockingKvClient(patient(List.copyOf(servers.keySet())), calls, TransportLease.exclusive(calls));
     }
 
     /**
@@ -95,13 +99,18 @@ public final class BlockingKvClient {
     /** Like {@link #execute(Operation)}, with the given timeout instead of the configured one. */
     public Outcome execute(Operation operation, Duration timeMax) {
         long nanosMax = ClientSession.timeoutNanos(timeMax);
-        if (isInterruptible() && Thread.currentThread().isInterrupted()) {
+        if (lease.requests.isCancelled() || (isInterruptible() && Thread.currentThread().isInterrupted())) {
             return new Outcome.Refused(null);
         }
         Execution execution = new Execution();
         Optional<Action> action = session.start(now(), operation, nanosMax);
+        Runnable wakeOnClose = () -> execution.events.add(Optional::empty);
+        lease.requests.add(wakeOnClose);
         try {
             while (true) {
+                if (lease.requests.isCancelled() && !session.core.isIdle()) {
+                    action = session.abort();
+                }
                 if (action.isEmpty()) {
                     action = execution.awaitEvent();
                 } else if (action.get() instanceof Send send) {
@@ -117,11 +126,21 @@ public final class BlockingKvClient {
                 }
             }
         } finally {
+            lease.requests.remove(wakeOnClose);
             var unused = session.abort(); // keeps the client usable after an exception of the transport
             if (execution.wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /**
+     * Stops the client, as {@link AsyncKvClient#close} does. Any thread may call this method. An operation in progress
+     * ends as if it had timed out, but first waits for its current call to an application's own transport.
+     */
+    @Override
+    public void close() {
+        lease.end();
     }
 
     private boolean isInterruptible() {
@@ -130,7 +149,8 @@ public final class BlockingKvClient {
 
     private CompletableFuture<KvReply> transmit(Attempt attempt) {
         if (calls instanceof HttpCalls http) {
-            return http.sendOn(SENDERS, attempt);
+            // Another thread waits for the reply, so that the caller can try another node without abandoning the attempt.
+return http.sendOnOwnThread(attempt);
         } else if (calls instanceof BatchingCalls batching) {
             return batching.sendAsync(attempt);
         }

@@ -1,12 +1,10 @@
 package dev.ariadne.kvstore.host;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,11 +33,6 @@ final class CallbackExecutor implements Executor {
     /** @param threads must not limit the number of its threads */
     CallbackExecutor(Executor threads) {
         this.threads = threads;
-    }
-
-    /** Returns an unbounded pool of daemon threads, which exit after they have been idle for a minute. */
-    static Executor daemonThreads(String name) {
-        return Executors.newCachedThreadPool(new DefaultThreadFactory(name, true));
     }
 
     @Override

@@ -30,6 +30,7 @@ final class ClientSession {
     private static final SecureRandom IDS = new SecureRandom();
 
     final KvClient core;
+    private final Cancellation cancellation;
 
     /** For each node, the first error of the current operation that has a cause, or else the latest error. The transport's threads add to it. */
     private Map<NodeId, IOException> errors = Map.of();
@@ -45,7 +46,8 @@ final class ClientSession {
     private @Nullable Throwable denial;
 
     /** @param forwards whether the transport honours all components of an {@link Attempt} */
-    ClientSession(ClientConfig config, boolean forwards) {
+    ClientSession(ClientConfig config, boolean forwards, Cancellation cancellation) {
+        this.cancellation = cancellation;
         core = new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong()));
         core.renewExpiredSessions();
         core.splitWatches();
@@ -86,7 +88,8 @@ final class ClientSession {
                 overdueNanos,
                 nanosMax,
                 new RpcOptions(nanosMax, core.forwardTo(now)),
-                error -> ofOperation.merge(send.to(), error, (first, next) -> first.getCause() == null ? next : first));
+                error -> ofOperation.merge(send.to(), error, (first, next) -> first.getCause() == null ? next : first),
+ cancellation);
     }
 
     private void recordSilence(NodeId node) {

@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A transport that sends each request as a {@code POST /v1/rpc}, over pooled connections. The JDK's HTTP client does
  * not retry a POST that may have arrived, so requests are never duplicated, as {@link KvRequest} requires.
+ *
+ * <p>Clients may share a transport. When a client is closed, the transport releases its connections and threads unless it
+ * is still in use. It remains usable, and reconnects for the next request.
  */
 public final class HttpCalls implements Calls, AsyncCalls {
     private static final List<Integer> DENIALS = List.of(401, 403);
@@ -51,8 +55,13 @@ public final class HttpCalls implements Calls, AsyncCalls {
     private final Access access;
     private final ConnectionPool http;
 
+    /** The connections for batches, if a {@link BatchingCalls} uses this transport. Guarded by {@code this}. */
+    private @Nullable ConnectionPool batches;
+
+    final DaemonThreads threads = new DaemonThreads("kv-calls");
+
     /** Completes the futures. The JDK would use its common pool, where a few waiting callbacks can stop all responses. */
-    private final Executor callbacks = new CallbackExecutor(CallbackExecutor.daemonThreads("kv-replies"));
+    private final Executor callbacks = new CallbackExecutor(threads);
 
     /**
      * Creates a transport that uses plain HTTP without credentials.
@@ -72,7 +81,20 @@ public final class HttpCalls implements Calls, AsyncCalls {
     public HttpCalls(Function<NodeId, @Nullable Address> addresses, Access access) {
         this.addresses = addresses;
         this.access = access;
-        this.http = new ConnectionPool(access.client().connectTimeout(CONNECT_MAX));
+        this.http = newPool(threads);
+    }
+
+    private ConnectionPool newPool(Executor executor) {
+        return new ConnectionPool(access.client().connectTimeout(CONNECT_MAX).executor(executor));
+    }
+
+    /** Releases the idle threads, and applies the action to each pool of connections. */
+    synchronized void release(Consumer<ConnectionPool> retire) {
+        threads.release();
+        retire.accept(http);
+        if (batches != null) {
+            retire.accept(batches);
+        }
     }
 
     /** Creates a transport to servers with fixed addresses, using plain HTTP without credentials. */
@@ -113,9 +135,9 @@ public final class HttpCalls implements Calls, AsyncCalls {
     }
 
     /** Looks the address up on the calling thread, because the user's function may need that thread's locks. */
-    CompletableFuture<KvReply> sendOn(Executor sender, Attempt attempt) {
+    CompletableFuture<KvReply> sendOnOwnThread(Attempt attempt) {
         Address address = addresses.apply(attempt.to());
-        return CompletableFuture.supplyAsync(() -> send(address, attempt), sender);
+        return CompletableFuture.supplyAsync(() -> send(address, attempt), threads);
     }
 
     private KvReply send(@Nullable Address address, Attempt attempt) {
@@ -123,7 +145,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
             return withoutAddress(attempt);
         }
         try {
-            return reply(address, attempt, http.send(post(address, attempt), attempt.overdueNanos()));
+            return reply(address, attempt, http.send(post(address, attempt), attempt));
         } catch (IOException e) {
             return failure(address, attempt, e);
         } catch (InterruptedException e) {
@@ -137,11 +159,19 @@ public final class HttpCalls implements Calls, AsyncCalls {
         if (address == null) {
             return CompletableFuture.completedFuture(withoutAddress(attempt));
         }
-        return http.sendAsync(post(address, attempt), attempt.overdueNanos())
+        return exchange(address, attempt)
                 .handleAsync(
                         (response, error) ->
                                 error == null ? reply(address, attempt, response) : failure(address, attempt, error),
                         callbacks);
+    }
+
+    private CompletableFuture<HttpResponse<byte[]>> exchange(Address address, Attempt attempt) {
+        try {
+            return http.sendAsync(post(address, attempt), attempt);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /**
@@ -149,9 +179,11 @@ public final class HttpCalls implements Calls, AsyncCalls {
      * would start a new thread for each response. The sender's HTTP client runs no user code, so it needs no thread
      * pool.
      */
-    BatchingCalls.BatchSender carrier() {
-        ConnectionPool direct =
-                new ConnectionPool(access.client().connectTimeout(CONNECT_MAX).executor(Runnable::run));
+    synchronized BatchingCalls.BatchSender carrier() {
+        if (batches == null) {
+            batches = newPool(Runnable::run);
+        }
+        ConnectionPool direct = batches;
         return (attempts, batch) -> {
             Attempt combined = Attempt.combine(attempts);
             Address address = addresses.apply(combined.to());
@@ -160,7 +192,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
             }
             try {
                 HttpRequest post = post(address, V1Api.BATCH, batch, combined);
-                return replies(address, attempts, direct.send(post, combined.overdueNanos()));
+                return replies(address, attempts, direct.send(post, combined));
             } catch (IOException | CodecException e) {
                 return attempts.stream()
                         .map(attempt -> failure(address, attempt, e))

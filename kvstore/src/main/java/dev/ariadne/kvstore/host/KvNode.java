@@ -271,10 +271,9 @@ public final class KvNode implements Closeable {
         @Override
         public String registerBeforeStart(Contact own, Discovery cluster) throws IOException {
             Map<NodeId, Address> servers = cluster.servers();
-            BlockingKvClient client = new BlockingKvClient(
+            try (BlockingKvClient client = new BlockingKvClient(
                     BlockingKvClient.patient(List.copyOf(servers.keySet())),
-                    HttpCalls.to(servers, config.security().accessTo(servers::get)));
-            try {
+                    HttpCalls.to(servers, config.security().accessTo(servers::get)))) {
                 return client.execute(update(own)).toString();
             } catch (DeniedException e) {
                 throw new IOException("node " + config.id() + " cannot join: " + e.getMessage(), e);
