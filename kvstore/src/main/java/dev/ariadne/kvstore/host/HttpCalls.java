@@ -102,8 +102,13 @@ public final class HttpCalls implements Calls, AsyncCalls {
         return to(servers, Access.OPEN);
     }
 
-    /** Creates a transport to servers with fixed addresses. */
+    /**
+     * Creates a transport to servers with fixed addresses.
+     *
+     * @throws IllegalArgumentException if the access uses TLS and a host name has an underscore
+     */
     public static HttpCalls to(Map<NodeId, Address> servers, Access access) {
+        servers.values().stream().filter(Objects::nonNull).forEach(server -> HostNames.check(server, access));
         return new HttpCalls(new TreeMap<>(servers)::get, access);
     }
 
@@ -159,7 +164,11 @@ public final class HttpCalls implements Calls, AsyncCalls {
         if (address == null) {
             return CompletableFuture.completedFuture(withoutAddress(attempt));
         }
-        return exchange(address, attempt)
+        // The lookup of a host name must not block the caller.
+        CompletableFuture<HttpResponse<byte[]>> sent = HostNames.needsLookup(address)
+                ? CompletableFuture.completedFuture(address).thenComposeAsync(named -> exchange(named, attempt), callbacks)
+                : exchange(address, attempt);
+        return sent
                 .handleAsync(
                         (response, error) ->
                                 error == null ? reply(address, attempt, response) : failure(address, attempt, error),
@@ -221,12 +230,12 @@ public final class HttpCalls implements Calls, AsyncCalls {
         return replies;
     }
 
-    private HttpRequest post(Address address, Attempt attempt) {
+    private HttpRequest post(Address address, Attempt attempt) throws ConnectException {
         return post(address, V1Api.RPC, KvCodec.encode(attempt.request()), attempt);
     }
 
-    private HttpRequest post(Address address, String path, Bytes body, Attempt attempt) {
-        return access.request(address, path)
+    private HttpRequest post(Address address, String path, Bytes body, Attempt attempt) throws ConnectException {
+        return access.request(HostNames.forUri(address, access), path)
                 .timeout(Duration.ofNanos(attempt.nanosMax()))
                 .header(RpcOptions.HEADER, attempt.options().toText())
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))

@@ -275,7 +275,7 @@ public final class KvNode implements Closeable {
                     BlockingKvClient.patient(List.copyOf(servers.keySet())),
                     HttpCalls.to(servers, config.security().accessTo(servers::get)))) {
                 return client.execute(update(own)).toString();
-            } catch (DeniedException e) {
+            } catch (DeniedException | IllegalArgumentException e) {
                 throw new IOException("node " + config.id() + " cannot join: " + e.getMessage(), e);
             }
         }
