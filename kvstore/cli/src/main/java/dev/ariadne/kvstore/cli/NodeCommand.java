@@ -202,7 +202,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
         KvNodeConfig config;
         try {
             Settings settings = new Settings(() -> new NodeCommand(Map.of()), environment);
-            settings.apply(spec, configFile);
+            settings.apply(spec, configFile, this::warn);
             settings.ignoredVariables(spec)
                     .forEach(name ->
                             warn(name + " is not a setting, and has no effect; --print-config lists the settings"));

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +57,10 @@ final class Settings {
      *
      * @param spec the parsed command
      * @param named the settings file from the command line, or null to take it from the environment
+     * @param warnings receives one line for each path that keeps a comment or quotes in its name
      * @throws UsageException if the file cannot be read, or a setting in the file or the environment is invalid
      */
-    void apply(CommandSpec spec, @Nullable Path named) {
+    void apply(CommandSpec spec, @Nullable Path named, Consumer<String> warnings) {
         String fromEnvironment = environment.getOrDefault(CONFIG, "");
         Path file = named == null && !fromEnvironment.isEmpty() ? Path.of(fromEnvironment) : named;
         Map<String, Found> inFile = file == null ? Map.of() : read(file, spec);
@@ -65,11 +68,32 @@ final class Settings {
             String name = name(option);
             String variable = variable(option);
             String inEnvironment = ofService(variable) ? null : environment.get(variable);
-            Found found = inEnvironment == null ? inFile.get(name) : new Found(inEnvironment, variable);
-            if (found != null && !spec.commandLine().getParseResult().hasMatchedOption(option)) {
-                option.setValue(parse(option, found));
+            Found line = inFile.get(name);
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                continue;
+            } else if (inEnvironment != null) {
+                option.setValue(parse(option, new Found(inEnvironment, variable)));
+            } else if (line != null) {
+                option.setValue(parse(option, new Found(valueOf(option, line, warnings), line.origin())));
             }
         }
+    }
+
+    /** Removes the comment and the quotes from the text of a line, unless they are part of an existing path. */
+    private static String valueOf(OptionSpec option, Found line, Consumer<String> warnings) {
+        String text = line.value();
+        Optional<String> existing =
+                option.type().equals(Path.class) ? SettingText.existingLiteralPath(text) : Optional.empty();
+        if (existing.isPresent()) {
+            warnings.accept(line.origin() + ": '" + name(option) + "' is the whole text \"" + existing.get()
+                    + "\", because that path exists; put it in double quotes, or stop the node and rename the path");
+            return existing.get();
+        }
+        return SettingText.value(text)
+                .orElseThrow(
+                        () -> new UsageException(
+                                line.origin() + ": '" + text
+                                        + "' could be a value or contain a comment; put the value in double quotes, or a space between the value and the comment"));
     }
 
     private static String variable(OptionSpec option) {
@@ -103,7 +127,10 @@ final class Settings {
                 lines.add(name(option) + " = "
                         + String.join(",", list.stream().map(String::valueOf).toList()));
             } else {
-                lines.add(value == null ? "# " + name(option) + " =" : name(option) + " = " + value);
+                lines.add(
+                        value == null
+                                ? "# " + name(option) + " ="
+                                : name(option) + " = " + SettingText.of(value.toString()));
             }
         }
         return lines;
@@ -121,7 +148,7 @@ final class Settings {
 
     private Object parse(OptionSpec option, Found found) {
         boolean isFlag = option.arity().max() == 0;
-        if (isFlag && !found.value().equals("true") && !found.value().equals("false")) {
+        if (isFlag && !found.value().matches("(?i)true|false")) {
             throw new UsageException(
                     found.origin() + ": '" + name(option) + "' must be true or false, not '" + found.value() + "'");
         } else if (isFlag) {
@@ -136,6 +163,7 @@ final class Settings {
         return trial.getCommandSpec().findOption(option.longestName()).getValue();
     }
 
+    /** Returns the text after the equals sign for each setting in the file. */
     private static Map<String, Found> read(Path file, CommandSpec spec) {
         List<String> lines;
         try {
@@ -148,7 +176,7 @@ final class Settings {
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             String origin = file + ":" + (i + 1);
-            if (line.isEmpty() || line.startsWith("#")) {
+            if (line.isEmpty() || SettingText.isComment(line)) {
                 continue;
             }
             int equals = line.indexOf('=');
@@ -158,16 +186,10 @@ final class Settings {
             } else if (!known.contains(name)) {
                 throw new UsageException(
                         origin + ": unknown setting '" + name + "'; the settings are " + String.join(", ", known));
-            } else if (settings.put(name, new Found(unquoted(line.substring(equals + 1)), origin)) != null) {
+            } else if (settings.put(name, new Found(line.substring(equals + 1).strip(), origin)) != null) {
                 throw new UsageException(origin + ": '" + name + "' is set twice");
             }
         }
         return settings;
-    }
-
-    private static String unquoted(String value) {
-        String text = value.strip();
-        boolean isQuoted = text.length() >= 2 && text.startsWith("\"") && text.endsWith("\"");
-        return isQuoted ? text.substring(1, text.length() - 1) : text;
     }
 }
