@@ -269,7 +269,9 @@ public final class KvClient {
                 new Call(operation, isAnywhere, isAnywhere ? anyNode() : leader, now + nanosMax + patience(operation));
         call = started;
         started.waitEnd = now + patience(operation);
-        if (splitsWatches && operation instanceof KvOperation.Watch && unreachable.at(now).contains(started.target)) {
+        if (splitsWatches
+                && operation instanceof KvOperation.Watch
+                && unreachable.at(now).contains(started.target)) {
             started.target = after(started.target);
         }
         boolean opensSession = operation instanceof KvOperation.Update && session == 0;

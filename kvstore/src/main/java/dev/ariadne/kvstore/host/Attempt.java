@@ -27,7 +27,13 @@ record Attempt(
         Consumer<IOException> errors,
         Cancellation cancellation) {
     /** Creates an attempt that is never aborted. */
-    Attempt(NodeId to, KvRequest request, long overdueNanos, long nanosMax, RpcOptions options, Consumer<IOException> errors) {
+    Attempt(
+            NodeId to,
+            KvRequest request,
+            long overdueNanos,
+            long nanosMax,
+            RpcOptions options,
+            Consumer<IOException> errors) {
         this(to, request, overdueNanos, nanosMax, options, errors, new Cancellation());
     }
 

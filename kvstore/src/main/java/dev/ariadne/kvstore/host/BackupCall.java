@@ -65,7 +65,9 @@ public final class BackupCall {
         HttpClient http = access.client().connectTimeout(CONNECTING_MAX).build();
         HttpResponse<InputStream> response;
         try {
-            HttpRequest request = access.request(HostNames.forUri(node, access), V1Api.SNAPSHOT).timeout(SILENCE_MAX).build();
+            HttpRequest request = access.request(HostNames.forUri(node, access), V1Api.SNAPSHOT)
+                    .timeout(SILENCE_MAX)
+                    .build();
             response = http.send(request, TimedBody.unlessSilentFor(SILENCE_MAX, BodyHandlers.ofInputStream()));
         } catch (IOException e) {
             throw new IOException("cannot reach a node at " + node + ": " + HttpCalls.describe(e), e);

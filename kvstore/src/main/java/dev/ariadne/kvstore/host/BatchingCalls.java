@@ -72,7 +72,11 @@ public final class BatchingCalls implements Calls, AsyncCalls {
         this(alone, carrier, senders, null);
     }
 
-    private BatchingCalls(Function<Attempt, CompletableFuture<KvReply>> alone, BatchSender carrier, Executor senders, @Nullable HttpCalls http) {
+    private BatchingCalls(
+            Function<Attempt, CompletableFuture<KvReply>> alone,
+            BatchSender carrier,
+            Executor senders,
+            @Nullable HttpCalls http) {
         this.http = http;
         this.senders = senders;
         callbacks = new CallbackExecutor(senders);
@@ -179,7 +183,8 @@ public final class BatchingCalls implements Calls, AsyncCalls {
                     && (calls.isEmpty()
                             || calls.get(0).isDirect() == waiting.element().isDirect())) {
                 Call call = waiting.remove();
-                if (now - call.queuedAt >= call.attempt.overdueNanos() || call.attempt.cancellation().isCancelled()) {
+                if (now - call.queuedAt >= call.attempt.overdueNanos()
+                        || call.attempt.cancellation().isCancelled()) {
                     callbacks.execute(() -> call.reply.complete(call.attempt.refused(KvReply.Reason.BUSY)));
                 } else if (!call.reply.isDone()) {
                     calls.add(call);

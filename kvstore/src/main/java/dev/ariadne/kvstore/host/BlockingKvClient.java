@@ -50,7 +50,8 @@ public final class BlockingKvClient implements Closeable {
         this.calls = calls;
         this.lease = lease;
         timeout = Duration.ofNanos(config.operationNanos());
-        session = new ClientSession(config, calls instanceof HttpCalls || calls instanceof BatchingCalls, lease.requests);
+        session =
+                new ClientSession(config, calls instanceof HttpCalls || calls instanceof BatchingCalls, lease.requests);
     }
 
     /** Like {@link #connect(Access, String...)}, for plain HTTP without credentials. */
@@ -99,7 +100,8 @@ public final class BlockingKvClient implements Closeable {
     /** Like {@link #execute(Operation)}, with the given timeout instead of the configured one. */
     public Outcome execute(Operation operation, Duration timeMax) {
         long nanosMax = ClientSession.timeoutNanos(timeMax);
-        if (lease.requests.isCancelled() || (isInterruptible() && Thread.currentThread().isInterrupted())) {
+        if (lease.requests.isCancelled()
+                || (isInterruptible() && Thread.currentThread().isInterrupted())) {
             return new Outcome.Refused(null);
         }
         Execution execution = new Execution();
@@ -149,8 +151,9 @@ public final class BlockingKvClient implements Closeable {
 
     private CompletableFuture<KvReply> transmit(Attempt attempt) {
         if (calls instanceof HttpCalls http) {
-            // Another thread waits for the reply, so that the caller can try another node without abandoning the attempt.
-return http.sendOnOwnThread(attempt);
+            // Another thread waits for the reply, so that the caller can try another node without abandoning the
+            // attempt.
+            return http.sendOnOwnThread(attempt);
         } else if (calls instanceof BatchingCalls batching) {
             return batching.sendAsync(attempt);
         }

@@ -35,6 +35,11 @@ final class CallbackExecutor implements Executor {
         this.threads = threads;
     }
 
+    /** Returns a pool that suits the constructor. */
+    static DaemonThreads daemonThreads(String name) {
+        return new DaemonThreads(name);
+    }
+
     @Override
     public void execute(Runnable task) {
         tasks.add(task);

@@ -89,7 +89,7 @@ final class ClientSession {
                 nanosMax,
                 new RpcOptions(nanosMax, core.forwardTo(now)),
                 error -> ofOperation.merge(send.to(), error, (first, next) -> first.getCause() == null ? next : first),
- cancellation);
+                cancellation);
     }
 
     private void recordSilence(NodeId node) {

@@ -15,7 +15,12 @@ final class DaemonThreads implements Executor {
 
     DaemonThreads(String name) {
         pool = new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), new DefaultThreadFactory(name, true));
+                0,
+                Integer.MAX_VALUE,
+                1,
+                TimeUnit.MINUTES,
+                new SynchronousQueue<>(),
+                new DefaultThreadFactory(name, true));
     }
 
     @Override

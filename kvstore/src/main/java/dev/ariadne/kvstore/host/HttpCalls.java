@@ -58,7 +58,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
     /** The connections for batches, if a {@link BatchingCalls} uses this transport. Guarded by {@code this}. */
     private @Nullable ConnectionPool batches;
 
-    final DaemonThreads threads = new DaemonThreads("kv-calls");
+    final DaemonThreads threads = CallbackExecutor.daemonThreads("kv-calls");
 
     /** Completes the futures. The JDK would use its common pool, where a few waiting callbacks can stop all responses. */
     private final Executor callbacks = new CallbackExecutor(threads);
@@ -166,13 +166,13 @@ public final class HttpCalls implements Calls, AsyncCalls {
         }
         // The lookup of a host name must not block the caller.
         CompletableFuture<HttpResponse<byte[]>> sent = HostNames.needsLookup(address)
-                ? CompletableFuture.completedFuture(address).thenComposeAsync(named -> exchange(named, attempt), callbacks)
+                ? CompletableFuture.completedFuture(address)
+                        .thenComposeAsync(named -> exchange(named, attempt), callbacks)
                 : exchange(address, attempt);
-        return sent
-                .handleAsync(
-                        (response, error) ->
-                                error == null ? reply(address, attempt, response) : failure(address, attempt, error),
-                        callbacks);
+        return sent.handleAsync(
+                (response, error) ->
+                        error == null ? reply(address, attempt, response) : failure(address, attempt, error),
+                callbacks);
     }
 
     private CompletableFuture<HttpResponse<byte[]>> exchange(Address address, Attempt attempt) {
