@@ -380,6 +380,13 @@ public final class KvClient {
             }
             return Optional.empty(); // this result does not match the request
         }
+        if (splitsWatches
+                && call.body instanceof KvOperation.Watch watch
+                && result instanceof Result.Changes found
+                && found.changes().isEmpty()
+                && now < call.waitEnd) {
+            return continueWatch(call, now, watch.from(found.revision()));
+        }
         if (result instanceof Result.SessionExpired && mayRenewSession(call)) {
             session = 0;
             call.unrefused.clear();
@@ -390,24 +397,7 @@ public final class KvClient {
             session = 0; // the session held the only record of the earlier attempts
             return finish(new Outcome.Unknown());
         }
-        if (splitsWatches
-                && call.body instanceof KvOperation.Watch watch
-                && result instanceof Result.Changes found
-                && found.changes().isEmpty()
-                && now < call.waitEnd) {
-            return continueWatch(call, now, watch.from(found.revision()));
-        }
         return finish(new Outcome.Done(result));
-    }
-
-    /**
-     * Sends the next request at once, because the node could forget changes during a pause. The client backs off only if
-     * the node has not waited, so that the requests cannot form a busy loop.
-     */
-    private Optional<Action> continueWatch(Call call, long now, KvOperation.Watch rest) {
-        prepare(call, rest);
-        call.timeouts = 0;
-        return now - call.sentAt < rest.waitNanos() / 2 ? later(call, now) : send(call, now);
     }
 
     private Optional<Action> onRefusal(Call call, long now, @Nullable NodeId hint) {
@@ -450,6 +440,16 @@ public final class KvClient {
         if (call.backoffNanos >= config.backoffNanosMax() && call.lastRefusal != KvReply.Reason.CHANGE_REFUSED) {
             turnTo(call, announced != null && nodes.contains(announced) && !call.isAnywhere ? announced : anyNode());
         }
+    }
+
+    /**
+     * Sends the next request at once, because the node could forget changes during a pause. The client backs off only if
+     * the node has not waited, so that the requests cannot form a busy loop.
+     */
+    private Optional<Action> continueWatch(Call call, long now, KvOperation.Watch rest) {
+        prepare(call, rest);
+        call.timeouts = 0;
+        return now - call.sentAt < rest.waitNanos() / 2 ? later(call, now) : send(call, now);
     }
 
     /** Whether servers have rejected all attempts except the one that found the session expired. */
