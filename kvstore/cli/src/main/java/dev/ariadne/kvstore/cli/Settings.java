@@ -71,7 +71,8 @@ final class Settings {
             Found line = inFile.get(name);
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 continue;
-            } else if (inEnvironment != null) {
+            }
+            if (inEnvironment != null) {
                 option.setValue(parse(option, new Found(inEnvironment, variable)));
             } else if (line != null) {
                 option.setValue(parse(option, new Found(valueOf(option, line, warnings), line.origin())));
