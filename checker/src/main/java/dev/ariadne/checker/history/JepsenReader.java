@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,9 @@ public final class JepsenReader {
 
     /** Caches {@link OutcomeSignal#canContradictSuccess}, because most events have the same fields. */
     private final Map<String, Boolean> outcomeFields = new HashMap<>();
+
+    /** The arguments that are maps. A write that returns one of them returns data, such as the previous value. */
+    private final Set<Object> writtenMaps = new HashSet<>();
 
     /** The warning about the first {@code :ok} event that also has an error, or null if there is none. */
     private @Nullable String contradiction;
@@ -222,6 +227,9 @@ public final class JepsenReader {
         String function = function(isTransaction(input) ? Transaction.FUNCTION : null);
         int id = recorder.invoke(process, key, function, input, nanos);
         anyInvoked = true;
+        if (input instanceof Map) {
+            writtenMaps.add(input);
+        }
         if (!(client instanceof Long)) {
             recorder.name(id, client);
         }
@@ -258,13 +266,14 @@ public final class JepsenReader {
      */
     private void checkSuccess(Operation operation, @Nullable Object answer) {
         boolean isWrite = operation.input() != null && RecordedResponse.UPDATES.contains(operation.function());
-        if (isWrite && answer instanceof Map && !answer.equals(operation.input())) {
+        if (isWrite && answer instanceof Map && !writtenMaps.contains(answer)) {
             event.set("output", answer);
         }
         if (event.extras.isEmpty() || !hasOutcomeField()) {
             return;
         }
-        FileFacts facts = new FileFacts(Collections.singleton(operation.input()), false, function -> true);
+        FileFacts facts =
+                new FileFacts(Collections.singleton(operation.input()), Set.of("ok"), (function, signal) -> true);
         RecordedResponse response = new RecordedResponse(source, event, operation.function(), facts);
         String denial = response.denialOfSuccess(answer);
         if (denial == null) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,26 +101,30 @@ final class OperationRecords {
             if (function.equals("cas") && input instanceof List<?> pair) {
                 written.addAll(pair);
             }
-            Object result = record.others.get("result");
+            Object result = find(record.others, RecordedResponse.RESULT);
             if (RecordedResponse.UPDATES.contains(function) && (result instanceof Long || result instanceof String)) {
                 results.add(result);
             }
         }
         results.removeAll(written);
-        boolean resultIsStatus = !results.isEmpty()
-                && results.stream().allMatch(result -> OutcomeSignal.ofStatus(result) != OutcomeSignal.UNCLEAR);
-        FileFacts values = new FileFacts(written, resultIsStatus, function -> true);
-        Map<String, Boolean> successes = new HashMap<>();
+        if (results.stream().anyMatch(result -> OutcomeSignal.ofStatus(result) == OutcomeSignal.UNCLEAR)) {
+            results.clear();
+        }
+        FileFacts values = new FileFacts(written, results, (function, signal) -> true);
+        Map<String, Set<OutcomeSignal>> signals = new HashMap<>();
         return new FileFacts(
                 written,
-                resultIsStatus,
-                function -> successes.computeIfAbsent(function, unused -> reportsSuccess(records, function, values)));
+                results,
+                (function, signal) -> signals.computeIfAbsent(function, unused -> signals(records, function, values))
+                        .contains(signal));
     }
 
-    private boolean reportsSuccess(List<RawEvent> records, String function, FileFacts facts) {
+    /** Returns the signals that occur in the records of a function. */
+    private Set<OutcomeSignal> signals(List<RawEvent> records, String function, FileFacts facts) {
         return records.stream()
                 .filter(record -> function.equals(functionName(members(record))))
-                .anyMatch(record -> new RecordedResponse(source, record, function, facts).reportsSuccess());
+                .flatMap(record -> new RecordedResponse(source, record, function, facts).signals().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Returns a record's members, with the parts of its input if that is a request instead of a value to store. */
@@ -128,9 +133,11 @@ final class OperationRecords {
         if (find(members, INPUT) instanceof Map<?, ?> input) {
             Map<String, Object> parts = new LinkedHashMap<>();
             input.forEach((name, part) -> parts.put(normal(name), part));
-            boolean isRequest = INPUT.stream().anyMatch(parts::containsKey)
-                    || (find(members, KEY) == null && find(parts, KEY) != null)
-                    || functionName(members) == null;
+            String function = functionName(members);
+            boolean isRequest = function == null
+                    || (READS.contains(function) && find(members, RecordedResponse.VALUE) == null)
+                    || INPUT.stream().anyMatch(parts::containsKey)
+                    || (find(members, KEY) == null && find(parts, KEY) != null);
             if (isRequest) {
                 members.keySet().removeAll(INPUT);
                 parts.forEach(members::putIfAbsent);

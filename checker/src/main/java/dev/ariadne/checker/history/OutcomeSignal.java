@@ -29,6 +29,10 @@ public enum OutcomeSignal {
     INDETERMINATE,
     /** The key does not exist. */
     MISSING_KEY,
+    /** A flag such as {@code found} is true. */
+    FOUND,
+    /** A flag such as {@code found} is false. Go also writes that for a function that never sets the flag. */
+    NOT_FOUND,
     /** Something was not found, but the member does not say whether it was the key. */
     MISSING_SOMETHING,
     /** The comparison of a compare-and-set was false. */
@@ -52,9 +56,10 @@ public enum OutcomeSignal {
     // These patterns match whole values, in lower case and without punctuation or spaces.
     private static final Pattern TRUE_WORD = Pattern.compile("true|yes|1");
     private static final Pattern FALSE_WORD = Pattern.compile("false|no|0");
-    private static final Pattern NO_ERROR_WORD = Pattern.compile("none|nil|null|undefined|noerror|optionalempty");
+    private static final Pattern NO_ERROR_WORD =
+            Pattern.compile("(err|error)?(none|nil|ok)|null|undefined|noerror|optionalempty|nonetype(none)?|snil");
     private static final Pattern SUCCESS_WORD =
-            Pattern.compile("ok|okay|success|successful|succeeded|done|completed?|committed|applied|acked");
+            Pattern.compile("ok|okay|success|successful|succeeded|done|completed?|committed|applied|acked|nocontent");
     private static final Pattern FAILURE_WORD = Pattern.compile("fail|failed|abort|aborted|rejected|rolledback");
     private static final Pattern ERROR_WORD = Pattern.compile("err|error|errored|exception|failure");
     private static final Pattern INDETERMINATE_WORD = Pattern.compile("info|invoke|unknown|indeterminate|maybe|pending"
@@ -63,15 +68,16 @@ public enum OutcomeSignal {
             Pattern.compile("(cas|value)?mismatch|(cas|compare|precondition)failed");
     private static final Pattern MISSING_KEY_WORD = Pattern.compile(
             "(err|error)?(404)?(notfound|missing|absent)(error|exception)?|redisnil|.*(nokey|nosuchkey|unknownkey|nonode"
-                    + "(exception|error|for).*|keyerror.*|key.*(notfound|doesnotexist).*)");
+                    + "(exception|error|for).*|keyerror.*|key(?!space|store).*(notfound|doesnotexist).*)");
 
     // These patterns find parts of such values.
-    private static final Pattern LOST_RESPONSE = Pattern.compile("timed?out|deadline|unknown(?!key)|indeterminate|maybe"
-            + "|ambiguous|unavailable|cancel|interrupt|reset|closed|brokenpipe|connection(lost|loss|abort)|eof");
-    private static final Pattern NOT_FOUND = Pattern.compile("notfound|notexist|nosuch|norows");
+    private static final Pattern LOST_RESPONSE = Pattern.compile("timed?out|deadline|unknown(?!key|desc)|maybe|eof"
+            + "|indeterminate|ambiguous|unavailable|cancel|interrupt|reset|closed|brokenpipe|lost|disconnect"
+            + "|connection(loss|abort)");
+    private static final Pattern ABSENCE = Pattern.compile("notfound|notexist|nosuch|norows");
     private static final Pattern SERVER = Pattern.compile("leader|host|server|route|session");
-    private static final Pattern TROUBLE =
-            Pattern.compile("^err|error|exception|fail|timed?out|deadline|refused|denied|unavailable|leader");
+    private static final Pattern TROUBLE = Pattern.compile(
+            "^err|error|exception|fail(?!over)|timed?out|deadline|refused|denied|unavailable|(no|not|notthe|wrong)leader");
 
     private static final Pattern NAME_DECORATION = Pattern.compile("^(is|has|was)|[?\\s]");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
@@ -91,11 +97,12 @@ public enum OutcomeSignal {
         if (is(SUCCESS_NAME, name) || (is(EFFECT_NAME, name) && value instanceof Boolean)) {
             return is(TRUE_WORD, word(value)) ? SUCCESS : is(FALSE_WORD, word(value)) ? NOT_OK : ofStatus(value);
         }
-        if (is(STATUS_NAME, name)) {
-            return ofStatus(value);
+        if (is(CODE_NAME, name) && isEmpty(value)) {
+            return NO_ERROR;
         }
-        if (is(CODE_NAME, name)) {
-            return isEmpty(value) ? NO_ERROR : ofStatus(value);
+        if (is(STATUS_NAME, name) || is(CODE_NAME, name)) {
+            OutcomeSignal signal = ofStatus(value);
+            return signal == UNCLEAR && isTrouble(value) ? ofError(value) : signal;
         }
         if (is(END_NAME, name)) {
             return Boolean.FALSE.equals(value) ? INDETERMINATE : NONE;
@@ -174,13 +181,14 @@ public enum OutcomeSignal {
             return is(TRUE_WORD, word(value)) ? ERROR : UNCLEAR;
         }
         String word = word(value);
+        if (is(MISSING_KEY_WORD, word) || word.equals("404")) {
+            // The message may quote the key, and the key may contain any word.
+            return has(SERVER, word) || has(LOST_RESPONSE, word) ? MISSING_SOMETHING : MISSING_KEY;
+        }
         if (has(LOST_RESPONSE, word)) {
             return INDETERMINATE;
         }
-        if (is(MISSING_KEY_WORD, word) || word.equals("404")) {
-            return has(SERVER, word) ? MISSING_SOMETHING : MISSING_KEY;
-        }
-        if (has(NOT_FOUND, word) && !has(SERVER, word)) {
+        if (has(ABSENCE, word) && !has(SERVER, word)) {
             return MISSING_SOMETHING;
         }
         return is(MISMATCH_WORD, word) ? MISMATCH : ERROR;
@@ -193,6 +201,11 @@ public enum OutcomeSignal {
     /** Returns whether a value is a text that resembles an error message. */
     static boolean isTrouble(@Nullable Object value) {
         return RawEvent.name(value) != null && has(TROUBLE, word(value)) && !isNoErrorWord(word(value));
+    }
+
+    /** Returns whether a value is a number, or a text without letters. */
+    static boolean isNumeric(@Nullable Object value) {
+        return value instanceof Number || word(value).chars().noneMatch(Character::isLetter);
     }
 
     /** Returns whether a value is null or a zero value, which Go writes for a field that was never set. */

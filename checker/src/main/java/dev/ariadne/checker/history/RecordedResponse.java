@@ -2,11 +2,13 @@ package dev.ariadne.checker.history;
 
 import static dev.ariadne.checker.history.OutcomeSignal.ERROR;
 import static dev.ariadne.checker.history.OutcomeSignal.FAILURE;
+import static dev.ariadne.checker.history.OutcomeSignal.FOUND;
 import static dev.ariadne.checker.history.OutcomeSignal.INDETERMINATE;
 import static dev.ariadne.checker.history.OutcomeSignal.MISMATCH;
 import static dev.ariadne.checker.history.OutcomeSignal.MISSING_KEY;
 import static dev.ariadne.checker.history.OutcomeSignal.MISSING_SOMETHING;
 import static dev.ariadne.checker.history.OutcomeSignal.NONE;
+import static dev.ariadne.checker.history.OutcomeSignal.NOT_FOUND;
 import static dev.ariadne.checker.history.OutcomeSignal.NOT_OK;
 import static dev.ariadne.checker.history.OutcomeSignal.NO_ERROR;
 import static dev.ariadne.checker.history.OutcomeSignal.SUCCESS;
@@ -18,9 +20,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +38,10 @@ final class RecordedResponse {
      * The facts about a whole file that distinguish data from outcomes.
      *
      * @param written the values that operations write; an output that equals one of them is data
-     * @param resultIsStatus whether the writes have a status in their member {@code result}
-     * @param reportsSuccess whether some record of a function explicitly reports a success
+     * @param statuses the statuses that the writes have in a member such as {@code result}; empty if they have data
+     * @param occurs whether some record of a function has a signal
      */
-    record FileFacts(Set<Object> written, boolean resultIsStatus, Predicate<String> reportsSuccess) {}
+    record FileFacts(Set<Object> written, Set<Object> statuses, BiPredicate<String, OutcomeSignal> occurs) {}
 
     /** A member of a record. A nested member is part of an output, such as {@code {"Value": "1", "Err": ""}}. */
     private record Member(String field, @Nullable Object value, boolean nested) {
@@ -55,10 +58,13 @@ final class RecordedResponse {
     private static final List<String> OUTPUT =
             List.of("swapped", "output", "result", "response", "answer", "returned", "reply", "resp", "res", "out");
 
-    /** The further names of the value inside an output. */
-    private static final List<String> VALUE = List.of("value", "val", "v");
+    /** The names of outputs that some programs use for a status. */
+    static final List<String> RESULT = List.of("result", "resp", "res");
 
-    private static final List<String> FOUND = List.of("found", "exists", "present");
+    /** The further names of the value inside an output. */
+    static final List<String> VALUE = List.of("value", "val", "v");
+
+    private static final List<String> PRESENCE = List.of("found", "exists", "present");
     private static final List<String> METADATA = List.of("key", "revision", "version", "index", "term", "leader");
 
     private final EventSource source;
@@ -75,7 +81,6 @@ final class RecordedResponse {
     private @Nullable Member unknownPart;
 
     private boolean hasOutput;
-    private boolean keyIsAbsent;
 
     RecordedResponse(EventSource source, RawEvent record, String function, FileFacts file) {
         this.source = source;
@@ -84,12 +89,29 @@ final class RecordedResponse {
         this.file = file;
         signal(OutcomeSignal.of("type", record.type), new Member("type", record.type, false));
         record.extras.forEach((field, value) -> add(new Member(field, value, false)));
-        outputs.sort(Comparator.comparingInt(output -> OUTPUT.indexOf(output.name())));
+        dropOverruledMember();
+        outputs.sort(Comparator.comparing((Member output) -> !output.name().equals("swapped"))
+                .thenComparingInt(output -> OUTPUT.indexOf(output.name())));
         for (Member output : List.copyOf(outputs)) {
             OutcomeSignal signal = statusIn(output);
             signal(signal, output);
             if (signal != NONE && (isRead() || isCas())) {
                 outputs.remove(output);
+            }
+        }
+    }
+
+    /**
+     * Lets an explicit success overrule a member that only resembles an outcome, such as {@code last_error}. An HTTP
+     * status overrules only an empty member, because some servers send their errors with the status 200.
+     */
+    private void dropOverruledMember() {
+        Member success = signals.get(SUCCESS);
+        Member unclear = signals.get(UNCLEAR);
+        if (success != null && unclear != null) {
+            boolean mayBeErrorBody = OutcomeSignal.isNumeric(success.value) || unclear.value instanceof Map;
+            if (!mayBeErrorBody || OutcomeSignal.isEmpty(unclear.value)) {
+                signals.remove(UNCLEAR);
             }
         }
     }
@@ -108,8 +130,8 @@ final class RecordedResponse {
             if (value != null && (isCas() || !name.equals("swapped"))) {
                 outputs.add(member);
             }
-        } else if (FOUND.contains(name) && value instanceof Boolean found) {
-            keyIsAbsent = !found;
+        } else if (PRESENCE.contains(name) && value instanceof Boolean found) {
+            signal(found ? FOUND : NOT_FOUND, member);
         } else {
             addOther(member);
         }
@@ -146,7 +168,7 @@ final class RecordedResponse {
         List<String> names = names(parts);
         return METADATA.containsAll(names)
                 || names.stream()
-                        .anyMatch(name -> OUTPUT.contains(name) || VALUE.contains(name) || FOUND.contains(name))
+                        .anyMatch(name -> OUTPUT.contains(name) || VALUE.contains(name) || PRESENCE.contains(name))
                 || names.stream().anyMatch(OutcomeSignal::canContradictSuccess);
     }
 
@@ -163,20 +185,34 @@ final class RecordedResponse {
     /** Returns the signal of an output that is a status, such as {@code "result": "timeout"}, and NONE for data. */
     private OutcomeSignal statusIn(Member output) {
         Object value = output.value;
-        boolean isResult = output.name().equals("result");
-        boolean isCandidate = RawEvent.name(value) != null || (isResult && file.resultIsStatus);
+        boolean isResult = RESULT.contains(output.name());
+        // A number can be a count or a concatenation, so it is an HTTP status only if the writes have such statuses.
+        boolean isCandidate = OutcomeSignal.isNumeric(value)
+                ? isResult && file.statuses.stream().anyMatch(OutcomeSignal::isNumeric)
+                : RawEvent.name(value) != null || (isResult && !file.statuses.isEmpty());
         OutcomeSignal signal = isCandidate ? OutcomeSignal.ofStatus(value) : UNCLEAR;
-        if (!UPDATES.contains(function)) {
-            Object other = record.others.get("value");
-            boolean hasOtherValue = outputs.size() > 1 || (other != null && !other.equals(value));
-            boolean mayBeData = file.written.contains(value) || (signal == SUCCESS && !file.resultIsStatus);
-            return isRead() && isResult && signal != UNCLEAR && (hasOtherValue || !mayBeData) ? signal : NONE;
+        if (isRead() && !VALUE.contains(output.name())) {
+            return isStatusOfRead(value, signal, isResult) ? signal : NONE;
         }
-        if (file.written.contains(value) || VALUE.contains(output.name())) {
+        if (!UPDATES.contains(function) || file.written.contains(value) || VALUE.contains(output.name())) {
             return NONE;
         }
         boolean isFalseWrite = Boolean.FALSE.equals(value) && (function.equals("put") || function.equals("write"));
         return signal != UNCLEAR || isFalseWrite || OutcomeSignal.isTrouble(value) ? signal : NONE;
+    }
+
+    private boolean isStatusOfRead(@Nullable Object output, OutcomeSignal signal, boolean isResult) {
+        Object other = record.others.get("value");
+        boolean hasOtherValue = outputs.size() > 1 || (other != null && !other.equals(output));
+        if (file.written.contains(output)) { // an empty value is then the unused argument of the read
+            boolean isUnused = outputs.size() == 1 && OutcomeSignal.isEmpty(other);
+            return isResult && signal != UNCLEAR && hasOtherValue && !isUnused;
+        }
+        boolean writesHaveStatus = isResult && !file.statuses.isEmpty();
+        if (signal == UNCLEAR) {
+            return writesHaveStatus && OutcomeSignal.isTrouble(output);
+        }
+        return hasOtherValue || writesHaveStatus || (isResult && signal != SUCCESS);
     }
 
     /** Records a signal. A missing key or a mismatch is a result only for the functions that can observe it. */
@@ -203,17 +239,21 @@ final class RecordedResponse {
         }
         reject(signals.get(MISSING_SOMETHING), "a missing key or an error");
         if (trouble != null) {
-            return has(FAILURE) ? Outcome.FAIL : Outcome.UNKNOWN;
+            return hadNoEffect() ? Outcome.FAIL : Outcome.UNKNOWN;
         }
         Member notOk = signals.get(NOT_OK);
         if (notOk != null && success == null) {
             return outcomeOfFalseFlag(notOk);
         }
-        Member unclear = signals.get(UNCLEAR);
-        if (success == null || (unclear != null && !OutcomeSignal.isEmpty(unclear.value))) {
-            reject(unclear, "a success, a failure or an unknown outcome");
-        }
+        reject(signals.get(UNCLEAR), "a success, a failure or an unknown outcome");
         return Outcome.OK;
+    }
+
+    /** Programs write "failed" next to any exception that they catch, so that word then proves nothing. */
+    private boolean hadNoEffect() {
+        Member failure = signals.get(FAILURE);
+        return failure != null
+                && !(has(ERROR) && text(failure).toLowerCase(Locale.ROOT).contains("failed"));
     }
 
     private Outcome outcomeOfFalseFlag(Member flag) {
@@ -224,7 +264,7 @@ final class RecordedResponse {
             return Outcome.OK;
         }
         reject(observesKey() && mayBeResult ? flag : null, "a missing key or an error");
-        boolean mayBeUnused = mayBeResult && !file.reportsSuccess.test(function);
+        boolean mayBeUnused = mayBeResult && !file.occurs.test(function, SUCCESS);
         reject(mayBeUnused ? flag : null, "a failure or an unused field, because it is never true for this function");
         if (isRead() && !OutcomeSignal.isEmpty(firstOutput())) {
             throw error(text(flag) + " contradicts " + text(outputs.get(0)) + "; remove the member that is wrong");
@@ -232,8 +272,8 @@ final class RecordedResponse {
         return Outcome.UNKNOWN;
     }
 
-    boolean reportsSuccess() {
-        return has(SUCCESS);
+    Set<OutcomeSignal> signals() {
+        return signals.keySet();
     }
 
     /** Returns the outcome of an operation that has no return time. */
@@ -250,13 +290,15 @@ final class RecordedResponse {
     Object output(@Nullable Object value) {
         Object output = outputs.isEmpty() && !hasOutput && isRead() ? value : firstOutput();
         if (isCas()) {
-            boolean isExplicit = output instanceof Boolean || output instanceof List;
             if (has(MISMATCH) || has(NOT_OK)) {
                 return output instanceof List ? output : false;
             }
-            return has(SUCCESS) && !isExplicit ? true : output;
+            // A success next to an unknown output may describe only the request.
+            Member success = signals.get(SUCCESS);
+            boolean isExplicit = output instanceof Boolean || output instanceof List;
+            return success != null && !isExplicit && (output == null || success.nested) ? true : output;
         }
-        if (observesKey() && (has(MISSING_KEY) || keyIsAbsent)) {
+        if (observesKey() && (has(MISSING_KEY) || (has(NOT_FOUND) && setsPresence()))) {
             if (isRead() && !OutcomeSignal.isEmpty(output) && file.written.contains(output)) {
                 throw error("the key is reported as missing, but the read returns " + EdnWriter.excerpt(output)
                         + "; remove the member that is wrong");
@@ -267,7 +309,13 @@ final class RecordedResponse {
             throw error("the output has " + text(unknownPart) + " but no " + source.field("value")
                     + "; give that name to the value that was read, and use null for a missing key");
         }
-        return output;
+        return function.equals("delete") && has(FOUND) ? true : output;
+    }
+
+    /** Returns false for a flag such as {@code found} that only reads set, although all functions share it. */
+    private boolean setsPresence() {
+        boolean isShared = file.occurs.test("put", NOT_FOUND) || file.occurs.test("write", NOT_FOUND);
+        return isRead() || !isShared || file.occurs.test(function, FOUND);
     }
 
     /** Rejects the event of a read that has its result in an output, because it would count as a read of nil. */
@@ -281,7 +329,11 @@ final class RecordedResponse {
     /** Describes a member that contradicts the type {@code ok} of an event, or returns null if there is none. */
     @Nullable
     String denialOfSuccess(@Nullable Object value) {
-        boolean isNegative = isRead() ? value == null : Boolean.FALSE.equals(value) || function.equals("delete");
+        Object flag = isCas() && value instanceof List<?> parts && !parts.isEmpty() ? parts.get(0) : value;
+        boolean isNegative = isRead() ? value == null : Boolean.FALSE.equals(flag) || function.equals("delete");
+        if (isCas() && !isNegative && Boolean.FALSE.equals(firstOutput())) {
+            return text(outputs.get(0));
+        }
         Member denial = isNegative && (isCas() || has(MISSING_KEY) || has(MISSING_SOMETHING))
                 ? first(INDETERMINATE)
                 : first(INDETERMINATE, FAILURE, ERROR, NOT_OK, MISMATCH, MISSING_KEY, MISSING_SOMETHING);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,17 @@ class RecordedOutcomesTest {
         get    | "ok":false                                        | UNKNOWN
         get    | "error":"leader not found"                        | UNKNOWN
         get    | "found":false,"error":"timeout"                   | UNKNOWN
+        put    | "status":"NO_CONTENT"                             | OK
+        put    | "status":"ok","timeout":1                         | OK
+        put    | "ok":true,"last_error":"timeout"                  | OK
+        put    | "node_status":"leader"                            | OK
+        put    | "error":"%!s(<nil>)"                              | OK
+        put    | "exception_type":"NoneType"                       | OK
+        put    | "err":"ErrNone"                                   | OK
+        put    | "status":"connection_error"                       | UNKNOWN
+        put    | "status":"not_leader"                             | UNKNOWN
+        put    | "status":"failed","error":"internal error"        | UNKNOWN
+        put    | "status":"fail","error":"leadership lost"         | UNKNOWN
         cas    | "ok":false,"error":"timeout"                      | UNKNOWN
         """)
     void members_determine_the_outcome(String function, String members, Outcome outcome) {
@@ -103,6 +115,15 @@ class RecordedOutcomesTest {
         cas    | "ok":false,"status":"ok"                          | false
         cas    | "ok":true,"output":false                          | false
         cas    | "swapped":false                                   | false
+        get    | "response":"OK","value":"1"                       | "1"
+        get    | "res":"ok","value":"1"                            | "1"
+        get    | "result":"512"                                    | "512"
+        get    | "args":{"consistent":true}                        | nil
+        get    | "error":"code = Unknown desc = key not found"     | nil
+        delete | "found":false                                     | false
+        delete | "found":true                                      | true
+        cas    | "output":{"Value":"3","Swapped":false}            | false
+        cas    | "status":"ok","output":{"matched":false}          | {"matched" false}
         cas    | "status":412                                      | false
         """)
     void successful_operation_has_its_output(String function, String members, String output) {
@@ -134,6 +155,10 @@ class RecordedOutcomesTest {
         get    | "error":"leader of key x not found"               | a missing key or an error
         get    | "error":"bucket not found"                        | a missing key or an error
         get    | "output":{"Err":"","Data":"1"}                    | "Data" = "1" but no "value"
+        put    | "status":200,"message":"request timed out"        | "message" = "request timed out"
+        put    | "ok":true,"body":{"error":"boom"}                 | "body" = {"error" "boom"}
+        get    | "error":"KeyError('preset')"                      | a missing key or an error
+        get    | "error":"Keyspace ks does not exist"              | a missing key or an error
         cas    | "ok":false                                        | a false comparison
         """)
     void ambiguous_record_is_rejected_with_its_line_and_member(String function, String members, String words) {
@@ -141,6 +166,52 @@ class RecordedOutcomesTest {
                 .isInstanceOf(EdnException.class)
                 .hasMessageStartingWith("in:2:1: ")
                 .hasMessageContaining(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        "value":"pending"                       | "op":"get","value":"","result":"pending"     | "pending"
+        "value":"done"                          | "op":"get","value":"","result":"done"        | "done"
+        "value":1,"result":"ok"                 | "op":"get","result":500                      | 500
+        "value":1,"result":200                  | "op":"get","result":404                      | nil
+        "value":1,"resp":200                    | "op":"get","resp":200,"value":1              | 1
+        "value":1,"res":"ok"                    | "op":"get","res":"ok"                        | nil
+        "value":1,"output":{"Found":false}      | "op":"delete","output":{"Found":false}       | nil
+        """)
+    void earlier_write_shows_which_members_are_data(String write, String later, String output) {
+        String records = "{\"op\":\"put\",\"call\":1,\"return\":2,%s} {\"call\":3,\"return\":4,%s}";
+        Operation operation = JepsenReader.parse("in", records.formatted(write, later), false)
+                .operations()
+                .get(1);
+        assertThat(operation.outcome()).isEqualTo(Outcome.OK);
+        assertThat(EdnWriter.excerpt(operation.output())).isEqualTo(output);
+    }
+
+    @Test
+    void error_message_in_the_status_of_a_read_is_not_its_value() {
+        String records = """
+                {"op":"put","value":1,"result":"ok","call":1,"return":2}
+                {"op":"get","result":"connection refused","call":3,"return":4}
+                """;
+        assertThatThrownBy(() -> JepsenReader.parse("in", records, false))
+                .hasMessageStartingWith("in:2:1: \"result\" = \"connection refused\"");
+    }
+
+    @Test
+    void written_history_in_which_a_write_returns_the_previous_map_can_be_read() {
+        Recorder recorder = new Recorder();
+        Map<String, String> pending = Map.of("status", "pending");
+        recorder.complete(recorder.invoke(0, "x", "put", pending, 1), Outcome.OK, null, 2);
+        recorder.complete(recorder.invoke(0, "x", "put", Map.of("status", "done"), 3), Outcome.OK, pending, 4);
+        String events = JsonLinesWriter.print(recorder.history());
+        assertThat(JepsenReader.parse("in", events, false).operations()).allMatch(Operation::ok);
+    }
+
+    @Test
+    void json_event_of_a_swap_must_not_report_that_it_did_not_swap() {
+        String events = events("\"cas\",\"value\":[1,2]", "\"value\":[1,2],\"swapped\":false");
+        assertThatThrownBy(() -> JepsenReader.parse("in", events, false))
+                .hasMessageStartingWith("in:2:1: an event of type ok also has \"swapped\" = false");
     }
 
     @Test
@@ -200,6 +271,8 @@ class RecordedOutcomesTest {
         for (String events : List.of(
                 events("\"write\",\"value\":1", "\"error\":\"\",\"status\":\"follower\""),
                 events("\"read\"", "\"error\":\"key not found\""),
+                events("\"read\"", "\"result\":\"ok\""),
+                events("\"cas\",\"value\":[1,2]", "\"value\":[false,3],\"ok\":false"),
                 events("\"cas\",\"value\":[1,2]", "\"value\":false,\"ok\":false"))) {
             assertThat(JepsenReader.parse("in", events, false).operations()).allMatch(Operation::ok);
         }
