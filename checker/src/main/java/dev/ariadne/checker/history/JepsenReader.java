@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Events of the nemesis or of process nil are numbered but are not operations. The same applies to an {@code info}
  * event of a named process that has no open operation. If only the completion has the argument, as for a dequeue, the
  * argument is taken from there. Malformed input causes an {@link EdnException} with the line and column. So does a
- * record whose outcome is ambiguous, and a JSON event that has both the type {@code ok} and an error.
+ * record whose outcome is ambiguous, and a JSON event that has both the type {@code ok} and a failure.
  */
 public final class JepsenReader {
     /** An operation that has not completed. {@code paired} is true if its key was part of its value. */
@@ -262,7 +262,8 @@ public final class JepsenReader {
 
     /**
      * Rejects an {@code ok} event that also reports an error. In Jepsen's own notation this is only a warning, because
-     * Jepsen defines that the type decides, and its clients attach harmless errors to successful operations.
+     * Jepsen defines that the type decides, and its clients attach harmless errors to successful operations. Such a
+     * remark also only warns in JSON, because the history may have been converted.
      */
     private void checkSuccess(Operation operation, @Nullable Object answer) {
         boolean isWrite = operation.input() != null && RecordedResponse.UPDATES.contains(operation.function());
@@ -282,7 +283,7 @@ public final class JepsenReader {
         }
         String cause = "an event of type ok also has " + denial;
         String remedy = "use the type fail if the operation had no effect, and info if its outcome is unknown";
-        if (!(event.type instanceof Keyword)) {
+        if (!(event.type instanceof Keyword) && !response.hasOnlyRemark()) {
             throw error(cause + "; " + remedy + ", or remove the member");
         }
         if (contradiction == null) {

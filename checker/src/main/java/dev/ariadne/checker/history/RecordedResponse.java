@@ -340,6 +340,17 @@ final class RecordedResponse {
         return denial == null ? null : text(denial);
     }
 
+    /** Returns whether the only denial of a success is a former keyword of a Jepsen client, such as {@code "already-exists"}. */
+    boolean hasOnlyRemark() {
+        Member error = signals.get(ERROR);
+        return error != null
+                && error.value instanceof String text
+                && text.matches("[a-z]+(-[a-z]+)+")
+                && OutcomeSignal.ofStatus(text) == UNCLEAR
+                && !OutcomeSignal.isTrouble(error.value)
+                && first(INDETERMINATE, FAILURE, NOT_OK, MISMATCH) == null;
+    }
+
     private @Nullable Object firstOutput() {
         return outputs.isEmpty() ? null : outputs.get(0).value;
     }

@@ -254,10 +254,28 @@ class RecordedOutcomesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"error\":{}", "\"ok\":false", "\"status\":503", "\"value\":{\"Err\":\"timeout\"}"})
+    @ValueSource(
+            strings = {
+                "\"error\":{}",
+                "\"error\":\"connection refused\"",
+                "\"ok\":false",
+                "\"status\":503",
+                "\"value\":{\"Err\":\"timeout\"}"
+            })
     void json_event_of_type_ok_must_not_report_an_error(String member) {
         assertThatThrownBy(() -> JepsenReader.parse("in", events("\"write\",\"value\":1", member), false))
                 .hasMessageStartingWith("in:2:1: an event of type ok also has ");
+    }
+
+    @Test
+    void remark_in_a_jepsen_event_that_was_converted_to_json_is_a_warning() throws IOException {
+        String steps = "\"value\":[[\"w\",1,1]]";
+        Path file = Files.writeString(
+                directory.resolve("history"), events("\"txn\"," + steps, steps + ",\"error\":\"already-exists\""));
+        assertThat(TransactionReader.read(file, ObjectKind.RW_REGISTER).remarks())
+                .singleElement()
+                .asString()
+                .contains("warning: ", "already-exists");
     }
 
     @Test
