@@ -16,13 +16,34 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * An exchange of two nodes' {@linkplain DigestHistory digests}. It follows a {@link Roster} request. The query and the response
  * both have a count, the sender's identity, pairs of an index and a digest, and a CRC-32C. A node that has no digests or
  * runs an older version closes the connection instead of responding.
+ *
+ * <p>Two further pairs carry {@link Digests#origin} and {@link Digests#agreed}. No entry has their indexes, so version 0.6
+ * ignores them.
  */
 @Internal
 public final class DigestQuery {
     static final int OPENING = 'A' << 24 | 'G' << 16 | 1;
 
-    /** The digests of one node. */
-    public record Digests(Identity from, NavigableMap<Long, Long> byIndex) {}
+    private static final long ORIGIN_KEY = 0;
+    private static final long AGREED_KEY = Long.MAX_VALUE;
+
+    /**
+     * The digests of one node.
+     *
+     * @param origin an index after which the sender has applied every entry itself, instead of restoring a snapshot
+     * @param agreed the highest index at which the sender has seen the same digest on the receiver, or 0
+     */
+    public record Digests(Identity from, NavigableMap<Long, Long> byIndex, long origin, long agreed) {
+        /** Creates the digests of a node that has applied the whole log itself. */
+        public Digests(Identity from, NavigableMap<Long, Long> byIndex) {
+            this(from, byIndex, 0, 0);
+        }
+
+        /** Returns the index of the sender's last applied entry. */
+        public long applied() {
+            return byIndex.isEmpty() ? 0 : byIndex.lastKey();
+        }
+    }
 
     private DigestQuery() {}
 
@@ -46,10 +67,13 @@ public final class DigestQuery {
     }
 
     static byte[] encode(ByteWriter out, Digests digests) {
-        int start = out.int8(digests.byIndex().size()).length();
+        NavigableMap<Long, Long> pairs = new TreeMap<>(digests.byIndex());
+        pairs.put(ORIGIN_KEY, digests.origin());
+        pairs.put(AGREED_KEY, digests.agreed());
+        int start = out.int8(pairs.size()).length();
         Identity from = digests.from();
         out.int64(from.clusterId()).int64(from.nodeId().value()).int64(from.incarnation());
-        digests.byIndex().forEach((index, digest) -> out.int64(index).int64(digest));
+        pairs.forEach((index, digest) -> out.int64(index).int64(digest));
         return out.int32(Checksums.of(out.array(), start, out.length())).toByteArray();
     }
 
@@ -68,7 +92,13 @@ public final class DigestQuery {
             if (in.int32("checksum") != Checksums.of(bytes, 0, end)) {
                 throw new CodecException("the digests do not match their checksum");
             }
-            return new Digests(from, byIndex);
+            Long origin = byIndex.remove(ORIGIN_KEY);
+            Long agreed = byIndex.remove(AGREED_KEY);
+            if (origin == null
+                    || agreed == null) { // version 0.6 keeps no digest from before its last restored snapshot
+                return new Digests(from, byIndex, byIndex.isEmpty() ? 0 : byIndex.firstKey(), 0);
+            }
+            return new Digests(from, byIndex, origin, agreed);
         } catch (CodecException e) {
             throw new IOException(e.getMessage(), e);
         }

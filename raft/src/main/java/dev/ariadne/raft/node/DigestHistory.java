@@ -18,6 +18,7 @@ public final class DigestHistory {
 
     private final long[] indexes = new long[SIZE_MAX];
     private final long[] digests = new long[SIZE_MAX];
+    private long origin;
 
     /** Records the digest after the entry with the given index. */
     public void applied(long index, long digest) {
@@ -29,7 +30,13 @@ public final class DigestHistory {
     /** Records the digest of a restored snapshot, and forgets the digests of the replaced state. */
     public void restored(long index, long digest) {
         Arrays.fill(indexes, 0);
+        origin = index;
         applied(index, digest);
+    }
+
+    /** Returns the index of the last restored snapshot, or 0. The state machine has applied all later entries itself. */
+    public long origin() {
+        return origin;
     }
 
     /** Returns a copy of the digests by their indexes. */

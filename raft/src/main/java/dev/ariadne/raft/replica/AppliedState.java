@@ -74,9 +74,18 @@ final class AppliedState<R extends @Nullable Object> {
     Outcome<R> apply(Entry entry) {
         Outcome<R> outcome = execute(entry);
         if (digest != null) {
-            digests.applied(entry.index(), digest.getAsLong());
+            digests.applied(entry.index(), compute(digest));
         }
         return outcome;
+    }
+
+    private static long compute(LongSupplier digest) {
+        try {
+            return digest.getAsLong();
+        } catch (RuntimeException e) {
+            throw new IllegalStateException(
+                    "the digest function threw " + e + "; correct or remove the function, and restart the node", e);
+        }
     }
 
     private Outcome<R> execute(Entry entry) {
@@ -135,7 +144,7 @@ final class AppliedState<R extends @Nullable Object> {
         }
         state.restore(pieces);
         if (digest != null) {
-            digests.restored(snapshot.index(), digest.getAsLong());
+            digests.restored(snapshot.index(), compute(digest));
         }
     }
 

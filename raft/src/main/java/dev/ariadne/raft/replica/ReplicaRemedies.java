@@ -39,7 +39,8 @@ record ReplicaRemedies(int id, Address listen) implements Remedies {
 
     @Override
     public String divergence() {
-        return "Check that the state machine is deterministic, and that its snapshots are complete";
+        return "If you have changed the digest function, return to the previous function, delete the file .diverged in the directory,"
+                + " and restart the node. Otherwise, check that the state machine is deterministic and that its snapshots are complete, and replace the node";
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.ariadne.raft.node.VoterChanges;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.Requests.Request;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.wiring.DigestCheck;
 import dev.ariadne.raft.wiring.Discovery;
 import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
@@ -29,6 +30,7 @@ import dev.ariadne.raft.wiring.OutageDetector;
 import dev.ariadne.raft.wiring.RaftMetrics;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +65,10 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final SnapshotRequests snapshots;
     private final OutageDetector outages;
     private final StatusPublisher publisher;
+    private final Supplier<DigestCheck> digestCheck;
+
+    /** The calls of {@link #ready} that wait for the comparison of digests. */
+    private final List<Request<@Nullable Void>> readyRequests = new ArrayList<>();
 
     /** Whether a snapshot has been restored since the last flush. It may include commands that requests wait for. */
     private boolean restored;
@@ -94,6 +100,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         log = listeners.log();
         onRemoval = listeners.onRemoval();
         loop = host.loop();
+        digestCheck = host::digestCheck;
         node = host.recover(new Applier(), host.transport(), this::happened, this::synced);
         log.recovered(node);
         if (node.snapshotIndex() > 0) {
@@ -155,18 +162,27 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     }
 
     CompletableFuture<@Nullable Void> ready() {
-        return add(0, (request, now) -> {
-            if (node.isDiskFull() || status().diskFull()) { // the status also considers the free space
-                Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
-            } else if (node.isCommitStalled()) {
-                request.reject(Reason.BUSY, NodeLog.COMMIT_STALLED, node.leader());
-            } else {
-                reads.<@Nullable Void>add(request, () -> {
-                    publisher.publish(); // otherwise the status of a ready node could still show a lag
-                    return null;
-                });
-            }
-        });
+        return add(0, (request, now) -> readyRequests.add(request));
+    }
+
+    /** Rejects a call of {@link #ready}, or turns it into a read. Returns false if the call must keep waiting. */
+    private boolean checkReadiness(Request<@Nullable Void> request) {
+        DigestCheck check = digestCheck.get();
+        if (node.isDiskFull() || status().diskFull()) { // the status also considers the free space
+            Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
+        } else if (node.isCommitStalled()) {
+            request.reject(Reason.BUSY, NodeLog.COMMIT_STALLED, node.leader());
+        } else if (check == DigestCheck.FAILED) {
+            request.reject(Reason.BUSY, check.description(), node.leader());
+        } else if (check == DigestCheck.PENDING) {
+            return !request.isPending();
+        } else {
+            reads.<@Nullable Void>add(request, () -> {
+                publisher.publish(); // otherwise the status of a ready node could still show a lag
+                return null;
+            });
+        }
+        return true;
     }
 
     CompletableFuture<List<Member>> members() {
@@ -251,6 +267,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         List<LongConsumer> batch = requests.take(mayStartRequests() ? BATCH_MAX : 0);
         long now = loop.now(); // a lease must be checked against a time after the arrival of the reads
         batch.forEach(start -> start.accept(now));
+        readyRequests.removeIf(this::checkReadiness);
         failIfRemoved();
         reads.startRoundIfDue(now, node);
         if (restored) {

@@ -9,6 +9,7 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.membership.VoteResult;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Compares this node's digests with those of the other members, and decides whether this node has the wrong data.
  *
  * <p>Only digests at equal indexes are compared, so a lag causes no alarm. A peer counts only if the membership has its
- * incarnation, because a node of another cluster can have the same cluster ID and address. Thread-safe.
+ * incarnation, because a node of another cluster can have the same cluster ID and address. Its digest is a vote only if
+ * {@link PeerLineage} shows that it is independent. Thread-safe.
  */
 final class DigestComparison {
     /** This node's digests and membership at one moment. */
@@ -47,7 +49,15 @@ final class DigestComparison {
     private final Exchange exchange;
     private final Consumer<String> warnings;
     private final Map<Identity, Result> results = new LinkedHashMap<>();
+    private final Map<Identity, PeerLineage> lineages = new LinkedHashMap<>();
     private volatile List<NodeId> differing = List.of();
+    private volatile DigestCheck check = DigestCheck.PENDING;
+
+    /** The applied index when this node caught up. A member that is further behind cannot confirm this node's data. */
+    private long caughtUpIndex = Long.MAX_VALUE;
+
+    /** The member to query first, so that an unreachable member does not delay the {@link #check}. */
+    private @Nullable NodeId responsive;
 
     DigestComparison(Exchange exchange, Consumer<String> warnings) {
         this.exchange = exchange;
@@ -59,6 +69,27 @@ final class DigestComparison {
         return differing;
     }
 
+    DigestCheck check() {
+        return check;
+    }
+
+    /** Begins the {@link #check}. Before the node has caught up, its state may be too small to show a difference. */
+    synchronized void caughtUp(long index, @Nullable NodeId responsive) {
+        caughtUpIndex = index;
+        this.responsive = responsive;
+    }
+
+    /** Handles the query of a peer. This node then reports a difference even if the peer stops immediately. */
+    synchronized Digests respond(Sample own, Digests other) {
+        compare(own, other);
+        Digests digests = own.digests();
+        return new Digests(
+                digests.from(),
+                digests.byIndex(),
+                digests.origin(),
+                lineageOf(other.from()).agreed());
+    }
+
     /**
      * Queries the members that have not confirmed the latest digest. The call blocks.
      *
@@ -66,30 +97,55 @@ final class DigestComparison {
      */
     @Nullable
     String compareWithAll(Sample own) {
+        List<Digests> different = new ArrayList<>();
         List<Digests> others = new ArrayList<>();
-        for (Address member : unconfirmed(own)) {
+        Map<NodeId, Boolean> timeouts = new TreeMap<>();
+        for (Map.Entry<NodeId, Address> member : unconfirmed(own)) {
             try {
-                Digests other = exchange.with(member, own.digests());
-                if (compare(own, other)) {
-                    others.add(other);
+                Digests other = exchange.with(member.getValue(), own.digests());
+                (compare(own, other) ? different : others).add(other);
+            } catch (IOException e) {
+                // The member is unreachable, has no digests or runs an older version. The next call queries it again.
+                if (e.getCause() instanceof SocketTimeoutException) {
+                    timeouts.put(member.getKey(), false);
                 }
-            } catch (IOException noResponse) {
-                // The member is unreachable or runs an older version. The next call queries it again.
             }
         }
-        return findMajority(own, others);
+        finishCheck(own, others, own.membership().configuration().quorum().vote(timeouts) != VoteResult.LOST);
+        return findMajority(own, different);
     }
 
-    private synchronized List<Address> unconfirmed(Sample own) {
+    /**
+     * Decides the check if no member has confirmed this node's data.
+     *
+     * @param others the responses that showed no difference
+     * @param isInTime false if so many queries timed out that this node may just have been overloaded or disconnected
+     */
+    private synchronized void finishCheck(Sample own, List<Digests> others, boolean isInTime) {
+        // A member that is ahead has not confirmed the data only because it had no index in common with this node.
+        boolean mustRetry =
+                others.stream().anyMatch(other -> own.isMember(other.from()) && other.applied() >= caughtUpIndex);
+        if (check == DigestCheck.PASSED || mustRetry || own.digests().applied() < caughtUpIndex) {
+            return;
+        }
+        if (!differing.isEmpty()) {
+            check = DigestCheck.FAILED;
+        } else if (isInTime) {
+            check = DigestCheck.PASSED;
+        }
+    }
+
+    private synchronized List<Map.Entry<NodeId, Address>> unconfirmed(Sample own) {
         publish(own);
         Identity self = own.digests().from();
         Result confirmed = new Result(own.membership().index(), false);
-        List<Address> addresses = new ArrayList<>();
+        List<Map.Entry<NodeId, Address>> addresses = new ArrayList<>();
         own.membership().addresses().contacts().forEach((id, contact) -> {
             boolean isPeer =
                     !id.equals(self.nodeId()) && contact.incarnation() != 0 && Address.isOne(contact.address());
             if (isPeer && !confirmed.equals(results.get(new Identity(self.clusterId(), id, contact.incarnation())))) {
-                addresses.add(Address.parse(contact.address()));
+                addresses.add(
+                        id.equals(responsive) ? 0 : addresses.size(), Map.entry(id, Address.parse(contact.address())));
             }
         });
         return addresses;
@@ -102,6 +158,7 @@ final class DigestComparison {
         if (common.isEmpty() || !own.isMember(other.from())) {
             return false;
         }
+        lineages.put(other.from(), lineageOf(other.from()).after(own.digests(), other));
         long index = common.lastKey();
         boolean differs = !Objects.equals(common.get(index), other.byIndex().get(index));
         Result previous = results.get(other.from());
@@ -118,9 +175,19 @@ final class DigestComparison {
         return differs;
     }
 
-    /** Forgets the former members, and updates the list of differing members. */
+    private PeerLineage lineageOf(Identity peer) {
+        return lineages.getOrDefault(peer, PeerLineage.UNKNOWN);
+    }
+
+    /** Forgets the former members, updates the list of differing members, and passes the check if a member agrees. */
     private void publish(Sample own) {
         results.keySet().removeIf(peer -> !own.isMember(peer));
+        lineages.keySet().retainAll(results.keySet());
+        results.forEach((peer, result) -> {
+            if (!result.differs() && lineageOf(peer).applied() >= caughtUpIndex) {
+                check = DigestCheck.PASSED;
+            }
+        });
         differing = results.entrySet().stream()
                 .filter(result -> result.getValue().differs())
                 .map(result -> result.getKey().nodeId())
@@ -128,20 +195,24 @@ final class DigestComparison {
                 .toList();
     }
 
-    /** Describes a majority of the voters that agrees on another digest, or returns null. A single node never suffices. */
-    private static @Nullable String findMajority(Sample own, List<Digests> others) {
+    /**
+     * Describes a majority of the voters that has independently computed another digest, or returns null. A single node
+     * never suffices.
+     */
+    private synchronized @Nullable String findMajority(Sample own, List<Digests> others) {
         JointConfig quorum = own.membership().configuration().quorum();
         for (Map.Entry<Long, Long> at : own.digests().byIndex().entrySet()) {
-            Map<Long, Map<NodeId, Boolean>> votesByDigest = new TreeMap<>();
+            Map<Long, List<Identity>> peersByDigest = new TreeMap<>();
             for (Digests other : others) {
                 Long digest = other.byIndex().get(at.getKey());
                 if (digest != null && !digest.equals(at.getValue())) {
-                    votesByDigest
-                            .computeIfAbsent(digest, none -> new TreeMap<>())
-                            .put(other.from().nodeId(), true);
+                    peersByDigest
+                            .computeIfAbsent(digest, none -> new ArrayList<>())
+                            .add(other.from());
                 }
             }
-            for (Map<NodeId, Boolean> votes : votesByDigest.values()) {
+            for (List<Identity> peers : peersByDigest.values()) {
+                Map<NodeId, Boolean> votes = independentVotes(peers);
                 if (votes.size() > 1 && quorum.vote(votes) == VoteResult.WON) {
                     return "the data of node " + own.digests().from().nodeId()
                             + " differs from the majority: the nodes " + votes.keySet()
@@ -150,5 +221,16 @@ final class DigestComparison {
             }
         }
         return null;
+    }
+
+    private Map<NodeId, Boolean> independentVotes(List<Identity> peers) {
+        List<PeerLineage> group = peers.stream().map(this::lineageOf).toList();
+        Map<NodeId, Boolean> votes = new TreeMap<>();
+        for (Identity peer : peers) {
+            if (lineages.containsKey(peer) && lineageOf(peer).isIndependentIn(group)) {
+                votes.put(peer.nodeId(), true);
+            }
+        }
+        return votes;
     }
 }

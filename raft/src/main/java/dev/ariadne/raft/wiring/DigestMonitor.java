@@ -20,6 +20,9 @@ final class DigestMonitor implements Closeable {
     /** A shorter pause would stop a wrong node sooner, but each comparison opens a connection to every member. */
     private static final long PAUSE_MILLIS = 2_000;
 
+    /** The pause while the node waits for its {@link DigestCheck}, and is therefore not ready. */
+    private static final long RETRY_MILLIS = 100;
+
     private static final int QUERY_MILLIS_MAX = 2_000;
 
     private final DigestComparison comparison;
@@ -33,19 +36,29 @@ final class DigestMonitor implements Closeable {
         return comparison.differing();
     }
 
-    /** Handles the query of a peer. This node then reports a difference even if the peer stops immediately. */
+    DigestCheck check() {
+        return comparison.check();
+    }
+
     Digests respond(Sample own, Digests other) {
-        comparison.compare(own, other);
-        return own.digests();
+        return comparison.respond(own, other);
     }
 
     /**
-     * Starts the thread.
+     * Starts the thread. Call this when the node has caught up.
      *
+     * @param applied the node's applied index
+     * @param responsive a member that is likely to respond
      * @param samples queries this node; returns null if it has no digests yet or does not respond
      * @param diverged receives the reason if this node differs from the majority
      */
-    void start(Supplier<@Nullable Sample> samples, Consumer<String> diverged, FailureListener failures) {
+    void start(
+            long applied,
+            @Nullable NodeId responsive,
+            Supplier<@Nullable Sample> samples,
+            Consumer<String> diverged,
+            FailureListener failures) {
+        comparison.caughtUp(applied, responsive);
         Thread thread = new Thread(() -> run(samples, diverged), "digest-monitor");
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((t, bug) -> failures.failed("digest-monitor: " + bug, bug));
@@ -60,7 +73,8 @@ final class DigestMonitor implements Closeable {
                 diverged.accept(reason);
                 return;
             }
-        } while (!Uninterruptibles.awaitUninterruptibly(closed, PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+        } while (!Uninterruptibles.awaitUninterruptibly(
+                closed, check() == DigestCheck.PENDING ? RETRY_MILLIS : PAUSE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     @Override

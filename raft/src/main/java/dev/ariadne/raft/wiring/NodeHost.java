@@ -95,6 +95,7 @@ public final class NodeHost implements Closeable {
     private volatile List<NodeId> members;
 
     private volatile int format;
+    private boolean hasDigests;
 
     /**
      * Binds the address for other nodes.
@@ -141,7 +142,13 @@ public final class NodeHost implements Closeable {
 
     /** Only the node loop may call this method. */
     DataStatus dataStatus() {
-        return new DataStatus(storage().node().addresses().format(), config.holdsFormat(), digests.differing());
+        return new DataStatus(
+                storage().node().addresses().format(), config.holdsFormat(), digests.differing(), digestCheck());
+    }
+
+    /** Returns whether the comparison of digests permits this node to report ready. Only the node loop may call this method. */
+    public DigestCheck digestCheck() {
+        return hasDigests ? digests.check() : DigestCheck.PASSED;
     }
 
     /**
@@ -226,6 +233,7 @@ public final class NodeHost implements Closeable {
         }
         checkFiles(); // records the identities of the files
         format = found.format();
+        hasDigests = service.digests() != null;
         space.check(loop.now());
         transport.members(found);
         SlowLeaderMonitor slowLeader = new SlowLeaderMonitor(config, node, delays, loop, transport, warnings);
@@ -240,9 +248,12 @@ public final class NodeHost implements Closeable {
                 service::removed,
                 loop::fail);
         resources.register(monitor).start();
-        if (service.digests() != null) {
-            resources.register(digests).start(() -> sampleDigests(node, service), this::diverged, loop::fail);
-        }
+        resources.register(digests);
+    }
+
+    private void startComparing(RaftNode node, HostedService service) {
+        NodeId responsive = node.isLeader() ? successor(loop.now()).orElse(null) : node.leader();
+        digests.start(node.applied(), responsive, () -> sampleDigests(node, service), this::diverged, loop::fail);
     }
 
     private DigestComparison.@Nullable Sample sampleDigests(RaftNode node, HostedService service) {
@@ -252,7 +263,8 @@ public final class NodeHost implements Closeable {
             return history == null || membership == null
                     ? null
                     : new DigestComparison.Sample(
-                            new DigestQuery.Digests(node.identity(), history.byIndex()), membership);
+                            new DigestQuery.Digests(node.identity(), history.byIndex(), history.origin(), 0),
+                            membership);
         });
     }
 
@@ -398,6 +410,8 @@ public final class NodeHost implements Closeable {
         /** The members that this leader ignores because their logs contradict its own. */
         private Map<NodeId, String> contradicting = Map.of();
 
+        private boolean isComparing;
+
         LoopAdapter(RaftNode node, HostedService service, SlowLeaderMonitor slowLeader, AddressBook found) {
             this.node = node;
             this.service = service;
@@ -434,6 +448,10 @@ public final class NodeHost implements Closeable {
             follow(node.addresses());
             transport.leads(node.isLeader());
             reportContradicting(node.contradicting());
+            if (hasDigests && !isComparing && node.isCaughtUp()) {
+                isComparing = true;
+                startComparing(node, service);
+            }
         }
 
         private void follow(AddressBook found) {

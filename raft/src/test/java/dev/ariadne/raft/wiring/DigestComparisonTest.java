@@ -13,6 +13,7 @@ import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.DigestComparison.Sample;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,112 @@ class DigestComparisonTest {
         history.applied(4, 1);
         history.restored(7, 2);
         assertThat(history.byIndex()).isEqualTo(Map.of(7L, 2L));
+    }
+
+    /** The peers have the same other digest from entry 901 on. Each has an origin, and an index at which it saw agreement. */
+    @ParameterizedTest
+    @CsvSource({
+        "0:0 0:0, true",
+        "0:0 950:0, false",
+        "950:0 950:0, false",
+        "0:0 950:900, false",
+        "800:0 890:0, true",
+        "900:900 900:900, true",
+        "0:900 900:0, true",
+        "0:0 0:0 950:0 960:0, false",
+        "0:0 0:0 0:0 950:0, true",
+        "0:0 910:0 920:0 950:930, false"
+    })
+    void peer_votes_only_if_it_has_applied_the_differing_entries_itself(String lineages, boolean stops) {
+        for (String lineage : lineages.split(" ", -1)) {
+            int id = peers.size() + 2;
+            String[] numbers = lineage.split(":", -1);
+            peers.put(id, diverged(id, Long.parseLong(numbers[0]), Long.parseLong(numbers[1])));
+        }
+        Sample own = sample(peers.size() + 1, "12345");
+        assertThat(comparison.compareWithAll(own) != null).isEqualTo(stops);
+        assertThat(comparison.differing()).hasSize(peers.size());
+    }
+
+    @Test
+    void peer_keeps_its_vote_after_a_restart_from_its_own_snapshot() {
+        peers.put(2, diverged(2, 0, 0));
+        assertThat(comparison.compareWithAll(sample(3, "123"))).isNull();
+
+        peers.put(2, diverged(2, 980, 0));
+        peers.put(3, diverged(3, 0, 0));
+        assertThat(comparison.compareWithAll(sample(3, "123"))).contains("the nodes [2, 3]");
+    }
+
+    @Test
+    void peer_loses_its_vote_when_it_installs_a_snapshot() {
+        comparison.compare(sample(3, "123"), digests(2, 'a', 900));
+        peers.put(2, diverged(2, 980, 900));
+        peers.put(3, diverged(3, 0, 0));
+        assertThat(comparison.compareWithAll(sample(3, "123"))).isNull();
+    }
+
+    @Test
+    void response_reminds_a_restarted_peer_of_the_last_agreement() {
+        comparison.respond(sample(3, "123"), digests(2, 'a', 1_000));
+        assertThat(comparison.respond(sample(3, "123"), digests(2, 'b', 1_000)).agreed())
+                .isEqualTo(1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, PASSED", "a--, PASSED", "aa-, PASSED", "aba, PASSED", "ab, FAILED", "ab-, FAILED", "abc, FAILED"})
+    void check_fails_only_if_a_member_differs_and_none_agrees(String data, DigestCheck expected) {
+        for (int id = 2; id <= data.length(); id++) {
+            if (data.charAt(id - 1) != '-') {
+                peers.put(id, digests(id, data.charAt(id - 1), 1_000));
+            }
+        }
+        Sample own = sample(data.length(), "123");
+        comparison.compareWithAll(own);
+        assertThat(comparison.check()).isEqualTo(DigestCheck.PENDING);
+
+        comparison.caughtUp(1_000, null);
+        comparison.compareWithAll(own);
+        assertThat(comparison.check()).isEqualTo(expected);
+    }
+
+    @Test
+    void lagging_member_does_not_confirm_the_data() {
+        peers.put(2, digests(2, 'a', 600));
+        peers.put(3, digests(3, 'b', 1_000));
+        comparison.caughtUp(1_000, null);
+        comparison.compareWithAll(sample(3, "123"));
+        assertThat(comparison.check()).isEqualTo(DigestCheck.FAILED);
+    }
+
+    @Test
+    void check_waits_for_a_common_index_with_a_member_that_is_ahead() {
+        peers.put(2, digests(2, 'b', 5_000));
+        comparison.caughtUp(1_000, null);
+        comparison.compareWithAll(sample(2, "12"));
+        assertThat(comparison.check()).isEqualTo(DigestCheck.PENDING);
+    }
+
+    @Test
+    void check_queries_the_leader_first_and_waits_while_a_majority_times_out() {
+        List<Integer> queried = new ArrayList<>();
+        DigestComparison overloaded = new DigestComparison(
+                (peer, own) -> {
+                    queried.add(peer.port());
+                    throw new IOException(new SocketTimeoutException());
+                },
+                warnings::add);
+        overloaded.caughtUp(1_000, NodeId.of(3));
+        overloaded.compareWithAll(sample(3, "123"));
+        assertThat(queried).containsExactly(3, 2);
+        assertThat(overloaded.check()).isEqualTo(DigestCheck.PENDING);
+    }
+
+    private static Digests diverged(int id, long origin, long agreed) {
+        DigestHistory history = new DigestHistory();
+        LongStream.rangeClosed(Math.max(origin, 1), 1_000)
+                .forEach(index -> history.applied(index, index * (index > 900 ? 'b' : 'a')));
+        return new Digests(new Identity(7, NodeId.of(id), id), history.byIndex(), origin, agreed);
     }
 
     private static Digests digests(int id, char data, long applied) {

@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.internal.http;
 import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.wiring.DigestCheck;
 import dev.ariadne.raft.wiring.NodeLog;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.util.Optional;
@@ -86,6 +87,9 @@ final class OperationsApi {
         } else if (!sample.get().caughtUp()) {
             return ApiResponse.unavailable(
                             "this node has not caught up with the leader; wait before you stop another node")
+                    .atOnce();
+        } else if (sample.get().data().digestCheck() != DigestCheck.PASSED) {
+            return ApiResponse.unavailable(sample.get().data().digestCheck().description())
                     .atOnce();
         }
         return backend.distrust(leader)

@@ -45,6 +45,7 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.BackgroundJob;
 import dev.ariadne.raft.wiring.DataStatus;
+import dev.ariadne.raft.wiring.DigestCheck;
 import dev.ariadne.raft.wiring.DiskSpace;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.util.List;
@@ -66,6 +67,7 @@ class HttpApiTest implements EmptyBackend {
     private Read askedHere;
     private HttpApi.Download download;
     private NodeSample sample;
+    private DigestCheck digestCheck = DigestCheck.PASSED;
     private Membership membership = new Membership(Configuration.of(1, 2, 3), ADDRESSES, NodeId.of(1));
 
     @Override
@@ -365,6 +367,15 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
+    void node_is_not_ready_until_its_digest_has_passed_the_comparison() {
+        for (DigestCheck check : List.of(DigestCheck.PENDING, DigestCheck.FAILED)) {
+            digestCheck = check;
+            sample = sample(NodeId.of(2), null, 5_000, 5_000);
+            operations("200 ok\n", "503 " + check.description() + "\n");
+        }
+    }
+
+    @Test
     void hung_disk_fails_both_checks_and_full_disk_fails_readiness() {
         Status status = sample(NodeId.of(2), null, 5_000, 5_000).raft().status();
         sample = new NodeSample(raft(status, null, false, true), 0, 0, 0, 0, 0, 0, 0, 1, 0);
@@ -421,7 +432,7 @@ class HttpApiTest implements EmptyBackend {
                 .doesNotContain("commit_index ");
     }
 
-    private static NodeSample sample(NodeId leader, String failure, long commit, long applied) {
+    private NodeSample sample(NodeId leader, String failure, long commit, long applied) {
         NodeId self = NodeId.of(1);
         ProgressView lags = new ProgressView(ProgressState.REPLICATE, commit - 120, commit, false, 0, true, 0, false);
         Status status = new Status(
@@ -525,7 +536,7 @@ class HttpApiTest implements EmptyBackend {
         return answer.status() + " " + answer.body().toUtf8();
     }
 
-    private static RaftSample raft(Status status, @Nullable String failure, boolean isFull, boolean isHung) {
+    private RaftSample raft(Status status, @Nullable String failure, boolean isFull, boolean isHung) {
         long commit = status.hardState().commit();
         return new RaftSample(
                 status,
@@ -537,7 +548,7 @@ class HttpApiTest implements EmptyBackend {
                 false,
                 commit,
                 new DiskSpace(1, 2),
-                new DataStatus(0, false, List.of()),
+                new DataStatus(0, false, List.of(), digestCheck),
                 Map.of(BackgroundJob.SNAPSHOT, 3L),
                 Map.of("stale", 4L));
     }
