@@ -11,6 +11,11 @@ record StoreRemedies(KvNodeConfig config) implements Remedies {
     }
 
     @Override
+    public String withoutJoin() {
+        return "with --join=false";
+    }
+
+    @Override
     public String membersOption() {
         return "--cluster";
     }

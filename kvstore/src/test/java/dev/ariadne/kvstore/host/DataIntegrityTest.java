@@ -1,12 +1,16 @@
 package dev.ariadne.kvstore.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
 import dev.ariadne.kvstore.server.ServerConfig;
 import dev.ariadne.raft.node.RaftNodeConfig;
+import dev.ariadne.raft.wiring.UnsafeRestartException;
 import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,7 @@ class DataIntegrityTest extends KvNodeFixture {
         diverge(3);
 
         eventually("node 3 fails", () -> events.get(3).failure.contains("differs from the majority: the nodes [1, 2]"));
+        assertThat(nodes.get(3).isRestartUnsafe()).isTrue();
         assertThat(ask(3, "GET", "/ready", "")).startsWith("503 ");
         assertThat(ask(1, "GET", "/v1/status", "")).contains("\"differingMembers\":[3]");
         nodes.remove(3).close();
@@ -56,6 +61,51 @@ class DataIntegrityTest extends KvNodeFixture {
 
         eventually("node 1 fails", () -> events.get(1).failure.contains("deleted or moved while the node was running"));
         assertThat(ask(1, "GET", "/ready", "")).startsWith("503 ");
+        assertThat(nodes.get(1).isRestartUnsafe()).isTrue();
+    }
+
+    @Test
+    void write_that_fails_before_the_loss_is_confirmed_also_forbids_a_restart() throws Exception {
+        cluster = cluster.subList(0, 1);
+        raft = raft.withSnapshots(1, Long.MAX_VALUE, 0);
+        start(1);
+        assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
+        events.get(1).mayFail = true;
+        Files.move(data(1), temporary.resolve("renamed"));
+        ask(1, "PUT", "/v1/kv/k", "w"); // the node cannot create the next snapshot
+
+        eventually("node 1 fails", () -> events.get(1).failure.contains("If the original still exists, move it back"));
+        assertThat(events.get(1).failure).startsWith("storage of");
+        assertThat(nodes.get(1).isRestartUnsafe()).isTrue();
+    }
+
+    @Test
+    void node_tolerates_a_directory_that_is_briefly_absent() throws Exception {
+        cluster = cluster.subList(0, 1);
+        start(1);
+        assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
+        for (int gap = 0; gap < 3; gap++) {
+            Path renamed = Files.move(data(1), temporary.resolve("renamed"));
+            Thread.sleep(1_500);
+            Files.move(renamed, data(1));
+            Thread.sleep(1_000);
+        }
+
+        assertThat(ask(1, "GET", "/ready", "")).isEqualTo("200 ready\n");
+    }
+
+    @Test
+    void rejected_start_with_a_lost_directory_must_not_be_repeated() throws Exception {
+        startThree();
+        assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
+        Thread.sleep(2_000); // the members commit their incarnations
+        stopAndWipe(3);
+
+        for (KvNodeConfig config : List.of(config(3, cluster), joining(3, cluster.get(2), cluster))) {
+            assertThatThrownBy(() -> start(config))
+                    .isInstanceOf(UnsafeRestartException.class)
+                    .hasMessageContaining("mount it or move it back");
+        }
     }
 
     @Test

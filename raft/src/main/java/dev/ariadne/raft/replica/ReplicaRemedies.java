@@ -12,6 +12,11 @@ record ReplicaRemedies(int id, Address listen) implements Remedies {
     }
 
     @Override
+    public String withoutJoin() {
+        return "without Builder.join()";
+    }
+
+    @Override
     public String membersOption() {
         return "the list of members";
     }

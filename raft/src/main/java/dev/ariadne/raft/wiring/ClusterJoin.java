@@ -64,7 +64,7 @@ final class ClusterJoin {
             Identity there = answer.getValue().from();
             Contact known = answer.getValue().membership().addresses().get(config.nodeId());
             if (there.clusterId() != config.firstClusterId()) {
-                throw new IOException(
+                throw new UnsafeRestartException(
                         "node " + there.nodeId() + " at " + answer.getKey() + " belongs to a cluster that was "
                                 + (isRestored(answer.getValue())
                                         ? "restored from a backup. "
@@ -72,7 +72,7 @@ final class ClusterJoin {
                                 + howToEnter(discovery.of(there.clusterId()), known));
             }
             if (known == null || known.incarnation() != 0) {
-                throw new IOException(config.data() + " is empty, but node " + config.id()
+                throw new UnsafeRestartException(config.data() + " is empty, but node " + config.id()
                         + (known == null ? " was removed from" : " has been part of") + " the cluster. " + again()
                         + ". Node " + there.nodeId() + " of that cluster is running at " + answer.getKey());
             }
@@ -117,7 +117,7 @@ final class ClusterJoin {
         Address member =
                 config.others().isEmpty() ? transport.awaitCaller(config.nodeId(), RivalCluster.LISTENING_TIME) : null;
         if (member != null) {
-            throw new IOException(config.data() + " is empty, but node " + config.id()
+            throw new UnsafeRestartException(config.data() + " is empty, but node " + config.id()
                     + " is a member of the cluster of the node at " + member + ". " + again());
         }
     }
@@ -150,7 +150,11 @@ final class ClusterJoin {
                         + (config.others().isEmpty()
                                 ? "add the address of a running member to "
                                         + config.remedies().membersOption()
-                                : String.join("; ", discovery.silences()))));
+                                : String.join("; ", discovery.silences()))
+                        + ". " + config.data()
+                        + " has no data, so if this node has run before, mount its directory or move it back."
+                        + " Only to create a new, empty cluster, start each founder once "
+                        + config.remedies().withoutJoin()));
     }
 
     /**
@@ -201,14 +205,14 @@ final class ClusterJoin {
                     + config.listen());
         }
         if (contact.incarnation() != 0 && contact.incarnation() != self.incarnation()) {
-            throw new IOException("node " + config.id() + " previously joined with a different disk than "
+            throw new UnsafeRestartException("node " + config.id() + " previously joined with a different disk than "
                     + config.data() + ". " + again());
         }
         return contact;
     }
 
     private String again() {
-        return "The votes and entries that it acknowledged were lost with its disk. "
+        return "The votes and entries that it acknowledged were lost with its disk. If the original directory still exists, mount it or move it back. Otherwise, replace the node. "
                 + config.remedies().lostDisk();
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.wiring;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.CommittedMark;
 import dev.ariadne.raft.host.KnownPeers;
@@ -20,6 +21,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,14 @@ final class NodeDisk implements Closeable {
 
     /** How long to wait for a peer's response. The wait is short, because the peer may be starting at the same time. */
     private static final int ANSWER_MILLIS_MAX = 250;
+
+    /**
+     * A file counts as lost only if this many further checks miss it too, which takes 2 s. More checks would tolerate a
+     * slower replacement of a link, but the node acknowledges writes to a deleted file in the meantime.
+     */
+    private static final int RECHECKS = 10;
+
+    private static final Duration RECHECK_PAUSE = Duration.ofMillis(200);
 
     private final HostConfig config;
     private final FileDisk disk;
@@ -86,7 +96,10 @@ final class NodeDisk implements Closeable {
             return;
         }
         if (!known.isEmpty()) {
-            throw new IOException(disk + " belongs to a node that has lost its log: only its list of peers remains");
+            throw new UnsafeRestartException(
+                    disk + " belongs to a node that has lost its log: only its list of peers remains. "
+                            + "If the original files still exist, move them back. Otherwise, replace the node. "
+                            + config.remedies().outdatedDisk());
         }
         Identity self = new ClusterJoin(config).identity(transport);
         StopMarker.deleteAll(config.data());
@@ -167,14 +180,21 @@ final class NodeDisk implements Closeable {
     @Nullable
     String findLoss(boolean isSoleMember) {
         String loss = disk.findLoss();
-        return loss == null
-                ? null
-                : loss
-                        + " while the node was running. If the original still exists, move it back and restart the node. "
-                        + (isSoleMember
-                                ? "Otherwise, restore a backup, because the cluster has no other member"
-                                : "Otherwise, replace the node. "
-                                        + config.remedies().lostDisk());
+        for (int i = 0; i < RECHECKS && loss != null; i++) {
+            Uninterruptibles.sleepUninterruptibly(RECHECK_PAUSE);
+            loss = disk.findLoss();
+        }
+        if (loss == null) {
+            return null;
+        }
+        return loss + " while the node was running. "
+                + (config.joins()
+                        ? ""
+                        : "Do not restart the node without its files, because it could create an empty cluster. ")
+                + "If the original still exists, move it back and restart the node. "
+                + (isSoleMember
+                        ? "Otherwise, restore a backup, because the cluster has no other member"
+                        : "Otherwise, replace the node. " + config.remedies().lostDisk());
     }
 
     /** Whether a node of another cluster responds at one of the configured addresses. */
@@ -188,8 +208,9 @@ final class NodeDisk implements Closeable {
         long committed = CommittedMark.read(config.data(), node.identity());
         long last = node.status().last().index();
         if (last < committed) {
-            throw new IOException(disk + " lacks the last records of its log: it ends at entry " + last + ", but entry "
-                    + committed + " was already committed. " + config.remedies().outdatedDisk());
+            throw new UnsafeRestartException(
+                    disk + " lacks the last records of its log: it ends at entry " + last + ", but entry " + committed
+                            + " was already committed. " + config.remedies().outdatedDisk());
         }
     }
 
@@ -228,7 +249,7 @@ final class NodeDisk implements Closeable {
             }
         }
         if (!isLiving && !others.isEmpty()) {
-            throw new IOException(disk
+            throw new UnsafeRestartException(disk
                     + " belongs to an earlier cluster with the same addresses: its log records a different disk for "
                     + String.join(" and ", others) + ". Move the directory away, and start node "
                     + config.id()
@@ -238,7 +259,8 @@ final class NodeDisk implements Closeable {
 
     private void requireKept(RaftNode node, NodeId other, @Nullable Promised promised) throws IOException {
         if (promised != null && !node.keeps(promised)) {
-            throw new IOException("the disk of node " + config.id() + " went back in time: " + disk + " ends at entry "
+            throw new UnsafeRestartException("the disk of node " + config.id() + " went back in time: " + disk
+                    + " ends at entry "
                     + node.status().last().index() + " of term " + node.term() + ", but node " + other
                     + " recorded that it had acknowledged entry " + promised.index() + " in term " + promised.term()
                     + ". Either an old copy was restored or the last records were lost. "

@@ -40,6 +40,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -96,6 +97,7 @@ public final class NodeHost implements Closeable {
 
     private volatile int format;
     private boolean hasDigests;
+    private volatile boolean isRestartUnsafe;
 
     /**
      * Binds the address for other nodes.
@@ -111,7 +113,7 @@ public final class NodeHost implements Closeable {
         this.config = config;
         this.warnings = warnings;
         members = List.of(config.nodeId());
-        loop = new NodeLoop("node-" + config.id(), failures, clock);
+        loop = new NodeLoop("node-" + config.id(), (reason, bug) -> failures.failed(diagnose(reason), bug), clock);
         delays = new LeaderDelays(loop::now, config.raft());
         space = new DiskSpaceMonitor(config.data(), warnings);
         formats = new MemberFormats(config.data());
@@ -277,14 +279,52 @@ public final class NodeHost implements Closeable {
         } catch (IOException e) {
             warnings.accept("cannot mark the data as wrong, so do not restart this node: " + FileErrors.line(e));
         }
-        loop.fail(reason, null);
+        stopForOperator(reason);
     }
 
     private void checkFiles() {
         String loss = storage().disk().findLoss(members.size() == 1);
         if (loss != null) {
-            loop.fail(loss, null);
+            stopForOperator(loss);
         }
+    }
+
+    private void stopForOperator(String reason) {
+        isRestartUnsafe = true;
+        loop.fail(reason, null);
+    }
+
+    /**
+     * Completes the reason why the loop has failed. A write can fail before the periodic check has confirmed that the
+     * files are gone, and must not look like a transient error in that case.
+     */
+    private String diagnose(String reason) {
+        if (isRestartUnsafe || storage().node().isRolledBack()) {
+            isRestartUnsafe = true;
+            return reason;
+        }
+        AtomicReference<@Nullable String> found = new AtomicReference<>();
+        try {
+            runInTime(() -> found.set(storage().disk().findLoss(members.size() == 1)));
+        } catch (IOException hung) {
+            return reason;
+        }
+        String loss = found.get();
+        if (loss == null) {
+            return reason;
+        }
+        isRestartUnsafe = true;
+        return reason + "; " + loss;
+    }
+
+    /**
+     * Returns whether the node has failed because its data is lost, outdated or wrong, so that a supervisor must not
+     * restart it. The result is valid once the failure listener has been called. Thread-safe.
+     *
+     * @see UnsafeRestartException
+     */
+    public boolean isRestartUnsafe() {
+        return isRestartUnsafe;
     }
 
     /** Performs the periodic work that may block, and returns the node's view of the cluster. The monitor calls this. */
@@ -527,7 +567,7 @@ public final class NodeHost implements Closeable {
                     ? null
                     : new RivalCluster(config, node.identity()).check(peer, address, ours.addresses());
             if (reason != null) {
-                loop.fail(reason, null);
+                stopForOperator(reason);
             }
             return reason;
         }

@@ -5,6 +5,9 @@ public interface Remedies {
     /** Returns the name of the option that makes a node join an existing cluster. */
     String joinOption();
 
+    /** Returns the phrase for a start with the {@link #joinOption} turned off. */
+    String withoutJoin();
+
     /** Returns the name of the option that lists the members. */
     String membersOption();
 

@@ -69,6 +69,12 @@ class OperationsPageTest {
                 .contains(keys + File.separator);
     }
 
+    @Test
+    void unit_and_settings_cannot_replace_a_store_with_an_empty_one() {
+        assertThat(find("RestartPreventExitStatus=(.*)").split(" ", -1)).contains("65");
+        assertThat(find("    # /etc/ariadne/node.conf\\n((?:    .*\\n)+)")).contains("join = true");
+    }
+
     private String find(String pattern) {
         Matcher found = Pattern.compile(pattern).matcher(page);
         assertThat(found.find()).as(pattern).isTrue();

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Tag;
 /** Checks which replicas stop or report ready when their digests differ. */
 @Tag("live")
 class ReplicaDigestTest {
-    private static final UnaryOperator<Replica.Builder<Tally, Integer>> NO_DIGEST = builder -> builder.snapshotEvery(10);
+    private static final UnaryOperator<Replica.Builder<Tally, Integer>> NO_DIGEST =
+            builder -> builder.snapshotEvery(10);
     private static final UnaryOperator<Replica.Builder<Tally, Integer>> DIGEST =
             builder -> NO_DIGEST.apply(builder).digest(Tally::count);
     private static final UnaryOperator<Replica.Builder<Tally, Integer>> CHANGED_DIGEST =
@@ -72,7 +73,8 @@ class ReplicaDigestTest {
         corrupt(wrong);
         write(wrong, 30);
         wrong.get(node -> node.addVoter(3, "n3:7000"));
-        ReplicaMachine copy = new ReplicaMachine(sim, 3).start(3, builder -> DIGEST.apply(builder).join());
+        ReplicaMachine copy = new ReplicaMachine(sim, 3)
+                .start(3, builder -> DIGEST.apply(builder).join());
 
         assertOnlyReports(sim, nodes.get(1), wrong, copy);
     }
@@ -130,7 +132,8 @@ class ReplicaDigestTest {
     void unreachable_member_does_not_delay_readiness(Sim sim) {
         List<ReplicaMachine> nodes = cluster(sim, 3, DIGEST);
         nodes.get(0).get(node -> node.transferLeadership(3));
-        ReplicaMachine restarted = nodes.stream().filter(node -> node.id == 2).findAny().orElseThrow();
+        ReplicaMachine restarted =
+                nodes.stream().filter(node -> node.id == 2).findAny().orElseThrow();
         nodes.stream().filter(node -> node.id == 1).forEach(node -> node.machine.disconnect(restarted.machine));
 
         restartPromptly(sim, restarted, DIGEST);
@@ -138,7 +141,8 @@ class ReplicaDigestTest {
 
     @SimTest(seeds = 1)
     void function_that_throws_is_named_as_the_cause(Sim sim) {
-        ReplicaMachine sole = new ReplicaMachine(sim, 1).start(1, builder -> builder.digest(tally -> 1 / (1 - tally.count())));
+        ReplicaMachine sole =
+                new ReplicaMachine(sim, 1).start(1, builder -> builder.digest(tally -> 1 / (1 - tally.count())));
         var unused = sole.call(node -> node.submit(Tally.ONE));
 
         assertThatThrownBy(() -> sole.get(Replica::stopped))
@@ -146,7 +150,8 @@ class ReplicaDigestTest {
     }
 
     /** Starts a cluster whose nodes have snapshots. Returns its machines, beginning with the leader. */
-    private static List<ReplicaMachine> cluster(Sim sim, int size, UnaryOperator<Replica.Builder<Tally, Integer>> settings) {
+    private static List<ReplicaMachine> cluster(
+            Sim sim, int size, UnaryOperator<Replica.Builder<Tally, Integer>> settings) {
         List<ReplicaMachine> nodes = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
             nodes.add(new ReplicaMachine(sim, id).start(size, settings));
@@ -168,7 +173,8 @@ class ReplicaDigestTest {
         machine.get(node -> node.read(state -> state.apply(Tally.ONE)));
     }
 
-    private static void restartPromptly(Sim sim, ReplicaMachine machine, UnaryOperator<Replica.Builder<Tally, Integer>> settings) {
+    private static void restartPromptly(
+            Sim sim, ReplicaMachine machine, UnaryOperator<Replica.Builder<Tally, Integer>> settings) {
         machine.close();
         CompletableFuture<?> ready = machine.start(3, settings).call(Replica::ready);
         sim.await("readiness", ofMillis(1_500), ready::isDone);
@@ -180,6 +186,7 @@ class ReplicaDigestTest {
         sim.runFor(COMPARISONS);
         assertThat(stopped).isNotDone();
         assertThat(right.status().differingMembers())
-                .containsExactlyInAnyOrderElementsOf(Stream.of(differing).map(node -> node.id).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(differing).map(node -> node.id).toList());
     }
 }

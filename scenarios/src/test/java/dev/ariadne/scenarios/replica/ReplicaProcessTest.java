@@ -9,6 +9,7 @@ import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,5 +44,19 @@ class ReplicaProcessTest {
         sim.await("the exit", ofSeconds(5), () -> machine.exitStatus().isPresent());
         assertThat(machine.exitStatus()).hasValue(1);
         assertThat(log.text()).contains("ERROR node 1 has failed");
+    }
+
+    @SimTest(seeds = 1)
+    void lost_directory_ends_the_process_with_the_chosen_status(Sim sim) {
+        Machine machine = sim.server("n1", () -> {
+            Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
+                    .logger(new RecordingLogger())
+                    .exitOnStop(65)
+                    .start();
+            Files.move(Path.of("/data"), Path.of("/renamed"));
+            Thread.sleep(60_000);
+        });
+        sim.await("the exit", ofSeconds(10), () -> machine.exitStatus().isPresent());
+        assertThat(machine.exitStatus()).hasValue(65);
     }
 }

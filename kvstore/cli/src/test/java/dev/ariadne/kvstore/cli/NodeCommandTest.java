@@ -22,6 +22,7 @@ import picocli.CommandLine;
 class NodeCommandTest {
     private static final int CANNOT_RUN = 1;
     private static final int USAGE = 2;
+    private static final int RESTART_UNSAFE = 65;
 
     @TempDir
     Path temporary;
@@ -55,6 +56,20 @@ class NodeCommandTest {
     void directory_with_other_contents_is_rejected() throws Exception {
         Files.createFile(temporary.resolve("letter"));
         complains(CANNOT_RUN, temporary + " is not formatted", "--data", temporary.toString());
+    }
+
+    @Test
+    void diverged_directory_has_an_exit_code_that_forbids_a_restart() throws Exception {
+        Files.createFile(temporary.resolve("wal-0000000000000001"));
+        Files.createFile(temporary.resolve(".diverged"));
+        complains(RESTART_UNSAFE, temporary + " must not be used", "--data", temporary.toString());
+    }
+
+    @Test
+    void first_start_can_override_the_join_setting_of_a_file() throws Exception {
+        Path file = Files.writeString(temporary.resolve("node.conf"), "join = true");
+        assertThat(printed(Map.of(), "--config", file.toString(), "--join=false"))
+                .contains("join = false");
     }
 
     @Test
