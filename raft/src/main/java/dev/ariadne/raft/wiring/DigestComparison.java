@@ -119,7 +119,7 @@ final class DigestComparison {
      * Decides the check if no member has confirmed this node's data.
      *
      * @param others the responses that showed no difference
-     * @param isInTime false if so many queries timed out that this node may just have been overloaded or disconnected
+     * @param isInTime false if the timeouts leave no quorum, so that this node may just have been overloaded or disconnected
      */
     private synchronized void finishCheck(Sample own, List<Digests> others, boolean isInTime) {
         // A member that is ahead has not confirmed the data only because it had no index in common with this node.

@@ -77,9 +77,9 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
 
     @Option(
             names = {"--join", "-join"},
-            description =
-                    "Join a running cluster to which this node has been added (POST /ID). --cluster then lists"
-                            + " some nodes of that cluster. A node with this flag never creates a cluster, so set it on every node once the cluster exists. --join=false overrides the setting of a file.")
+            description = "Join a running cluster to which this node has been added (POST /ID). --cluster then lists"
+                    + " some nodes of that cluster. A node with this flag never creates a cluster, so set it on every"
+                    + " node once the cluster exists. Append =false to override a configuration file.")
     private boolean join;
 
     @Option(
