@@ -48,6 +48,9 @@ public final class KvClient {
      */
     private static final long WATCH_REQUEST_NANOS = 2_000_000_000;
 
+    /** A split watch ends after this time without a change, as a single request to a node does by default. */
+    private static final long WATCH_NANOS_MAX = 55_000_000_000L;
+
     /** A wait of about a century, which cannot make a deadline overflow. */
     private static final long PATIENCE_NANOS_MAX = Long.MAX_VALUE / 3;
 
@@ -79,9 +82,6 @@ public final class KvClient {
 
     /** See {@link #useForwarding}. */
     private boolean forwards;
-
-    /** See {@link #splitWatches}. */
-    private boolean splitsWatches;
 
     /** The node in whose process this client runs, if any. A request to that node cannot get lost. */
     private @Nullable NodeId local;
@@ -188,19 +188,13 @@ public final class KvClient {
      * Adapts the client to a transport that passes {@link #forwardTo} to the server, and that delivers replies until the
      * {@link #deadline}. The client then reaches the leader through any node. It also repeats a request less often while
      * earlier attempts may still succeed, because the copies would take the capacity of a slow disk or link.
+     *
+     * <p>The client also sends a long watch as a series of short requests, so that it notices a silent node. Each request
+     * continues after the revision of the previous result. Another transport could abandon a large reply to such a request.
      */
     @Internal
     public void useForwarding() {
         forwards = true;
-    }
-
-    /**
-     * Makes the client send a long watch as a series of short requests, so that it notices a silent node. Each request
-     * continues after the revision of the previous result.
-     */
-    @Internal
-    public void splitWatches() {
-        splitsWatches = true;
     }
 
     /** Names the node in whose process this client runs. */
@@ -268,8 +262,8 @@ public final class KvClient {
         Call started =
                 new Call(operation, isAnywhere, isAnywhere ? anyNode() : leader, now + nanosMax + patience(operation));
         call = started;
-        started.waitEnd = now + patience(operation);
-        if (splitsWatches
+        started.waitEnd = now + Math.min(patience(operation), WATCH_NANOS_MAX);
+        if (forwards
                 && operation instanceof KvOperation.Watch
                 && unreachable.at(now).contains(started.target)) {
             started.target = after(started.target);
@@ -380,12 +374,13 @@ public final class KvClient {
             }
             return Optional.empty(); // this result does not match the request
         }
-        if (splitsWatches
+        if (forwards
                 && call.body instanceof KvOperation.Watch watch
                 && result instanceof Result.Changes found
                 && found.changes().isEmpty()
-                && now < call.waitEnd) {
-            return continueWatch(call, now, watch.from(found.revision()));
+                && shouldContinue(call, now, watch)) {
+            call.timeouts = 0;
+            return begin(call, now, watch.from(found.revision()));
         }
         if (result instanceof Result.SessionExpired && mayRenewSession(call)) {
             session = 0;
@@ -443,13 +438,12 @@ public final class KvClient {
     }
 
     /**
-     * Sends the next request at once, because the node could forget changes during a pause. The client backs off only if
-     * the node has not waited, so that the requests cannot form a busy loop.
+     * Whether a split watch continues after an empty result. It ends if the node has not waited, so that the requests
+     * cannot form a busy loop. After a timeout, the result may belong to an earlier attempt, which has waited.
      */
-    private Optional<Action> continueWatch(Call call, long now, KvOperation.Watch rest) {
-        prepare(call, rest);
-        call.timeouts = 0;
-        return now - call.sentAt < rest.waitNanos() / 2 ? later(call, now) : send(call, now);
+    private static boolean shouldContinue(Call call, long now, KvOperation.Watch sent) {
+        boolean hasWaited = call.timeouts > 0 || now - call.sentAt >= sent.waitNanos() / 2;
+        return hasWaited && now < call.waitEnd;
     }
 
     /** Whether servers have rejected all attempts except the one that found the session expired. */
@@ -507,7 +501,7 @@ public final class KvClient {
         call.unrefused.add(attempt);
         call.inFlight = true;
         call.sentAt = now;
-        if (splitsWatches && call.body instanceof KvOperation.Watch watch) {
+        if (forwards && call.body instanceof KvOperation.Watch watch) {
             long waitNanos = Math.max(0, Math.min(call.waitEnd - now, WATCH_REQUEST_NANOS));
             call.body = new KvOperation.Watch(watch.prefix(), watch.after(), watch.limit(), waitNanos);
         }

@@ -50,7 +50,6 @@ final class ClientSession {
         this.cancellation = cancellation;
         core = new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong()));
         core.renewExpiredSessions();
-        core.splitWatches();
         if (forwards) {
             core.useForwarding();
         }

@@ -30,7 +30,6 @@ class SplitWatchTest {
     @BeforeEach
     void split_watches() {
         client.useForwarding();
-        client.splitWatches();
     }
 
     @Test
@@ -66,9 +65,28 @@ class SplitWatchTest {
     }
 
     @Test
-    void early_empty_result_neither_ends_the_watch_nor_causes_a_busy_loop() {
-        assertThat(reply(start(30 * SECOND), nothingUntil(10))).isEmpty();
-        assertThat(((Send) nextAction()).request().body()).isEqualTo(watch(10, 2 * SECOND));
+    void watch_ends_if_the_node_does_not_wait() {
+        assertThat(reply(start(30 * SECOND), nothingUntil(10)))
+                .contains(new Finish(new Outcome.Done(nothingUntil(10))));
+    }
+
+    @Test
+    void late_result_of_an_earlier_attempt_does_not_end_the_watch() {
+        Send slow = start(30 * SECOND);
+        assertThat(nextAction()).isInstanceOf(Send.class);
+        Send next = (Send) reply(slow, nothingUntil(10)).orElseThrow();
+        assertThat(next.request().body()).isEqualTo(watch(10, 2 * SECOND));
+    }
+
+    @Test
+    void longer_wait_ends_at_the_limit_of_a_node() {
+        Action action = start(3_600 * SECOND);
+        while (action instanceof Send send) {
+            now += ((Watch) send.request().body()).waitNanos();
+            action = reply(send, nothingUntil(10)).orElseThrow();
+        }
+        assertThat(action).isEqualTo(new Finish(new Outcome.Done(nothingUntil(10))));
+        assertThat(now).isEqualTo(55 * SECOND);
     }
 
     @Test
