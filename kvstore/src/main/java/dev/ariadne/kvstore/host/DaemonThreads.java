@@ -6,8 +6,11 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** An unbounded pool of daemon threads, which exit after they have been idle for a minute. */
+/** An unbounded pool of daemon threads, which exit soon after they become idle. */
 final class DaemonThreads implements Executor {
+    /** A higher value piles up threads in a program that creates many clients and never closes them. */
+    private static final long IDLE_SECONDS = 2;
+
     /** Long enough that a transport that is still busy reuses its threads. */
     private static final long RELEASED_IDLE_MILLIS = 50;
 
@@ -17,8 +20,8 @@ final class DaemonThreads implements Executor {
         pool = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,
-                1,
-                TimeUnit.MINUTES,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 new DefaultThreadFactory(name, true));
     }

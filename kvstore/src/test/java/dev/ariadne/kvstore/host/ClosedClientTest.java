@@ -36,6 +36,7 @@ class ClosedClientTest extends KvNodeFixture {
     void every_kind_of_client_releases_its_threads() throws Exception {
         startAlone();
         BlockingKvClient.connect(nodes.get(1).url()).execute(PUT); // the node starts a timer thread for its first RPC
+        Thread.sleep(3_000);
         List<String> before = clientThreads();
         List<AsyncKvClient> asynchronous = List.of(
                 AsyncKvClient.connect(nodes.get(1).url()),
@@ -61,6 +62,15 @@ class ClosedClientTest extends KvNodeFixture {
         assertThat(clientThreads()).isNotEqualTo(before);
         Thread.sleep(1_000);
         assertThat(clientThreads()).isEqualTo(before);
+    }
+
+    @Test
+    void client_that_is_never_closed_keeps_no_idle_workers() throws Exception {
+        startAlone();
+        assertThat(BlockingKvClient.connect(nodes.get(1).url()).execute(PUT)).isInstanceOf(Outcome.Done.class);
+        assertThat(clientThreads()).anyMatch(name -> name.startsWith("kv-calls"));
+        Thread.sleep(3_000);
+        assertThat(clientThreads()).noneMatch(name -> name.startsWith("kv-calls"));
     }
 
     @Test
