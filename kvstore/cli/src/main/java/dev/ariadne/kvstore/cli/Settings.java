@@ -83,18 +83,26 @@ final class Settings {
     /** Removes the comment and the quotes from the text of a line, unless they are part of an existing path. */
     private static String valueOf(OptionSpec option, Found line, Consumer<String> warnings) {
         String text = line.value();
-        Optional<String> existing =
+        String literal = SettingText.literal(text);
+        Optional<String> value = SettingText.value(text);
+        Optional<Path> existing =
                 option.type().equals(Path.class) ? SettingText.existingLiteralPath(text) : Optional.empty();
-        if (existing.isPresent()) {
-            warnings.accept(line.origin() + ": '" + name(option) + "' is the whole text \"" + existing.get()
-                    + "\", because that path exists; put it in double quotes, or stop the node and rename the path");
-            return existing.get();
+        if (existing.isEmpty()) {
+            return value.orElseThrow(() -> unclear(line));
         }
-        return SettingText.value(text)
-                .orElseThrow(
-                        () -> new UsageException(
-                                line.origin() + ": '" + text
-                                        + "' could be a value or contain a comment; put the value in double quotes, or a space between the value and the comment"));
+        if (!existing.get().equals(Path.of(literal))
+                && value.map(Path::of).filter(Files::exists).isPresent()) {
+            throw unclear(line); // the node must not create a new directory while its data may be at the shorter path
+        }
+        warnings.accept(line.origin() + ": '" + name(option) + "' is the whole text \"" + literal + "\", because \""
+                + existing.get() + "\" exists; put the text in double quotes, or stop the node and rename the path");
+        return literal;
+    }
+
+    private static UsageException unclear(Found line) {
+        return new UsageException(
+                line.origin() + ": '" + line.value()
+                        + "' could be a value or contain a comment; put the value in double quotes, and start a comment with ' #'");
     }
 
     private static String variable(OptionSpec option) {

@@ -55,7 +55,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"# later", "ssd# the SSD", "ssd; the SSD"})
+    @ValueSource(strings = {"# later", "ssd# the SSD", "ssd; the SSD", "ssd// the SSD"})
     void unclear_comment_is_rejected(String text) throws IOException {
         assertThat(printed("data = " + text)).isEmpty();
         assertThat(errors.toString())
@@ -72,6 +72,37 @@ class SettingsFileTest {
         assertThat(errors.toString())
                 .contains("node.conf:1: 'data' is the whole text")
                 .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Disk #2", "Disk ;2", "C# projects"})
+    void new_directory_may_have_a_parent_whose_name_includes_a_marker(String name) throws IOException {
+        Path data = Files.createDirectory(temporary.resolve(name)).resolve("ariadne/data");
+        assertThat(printed("data = " + data)).contains("data = \"" + data + "\"");
+        assertThat(errors.toString()).contains("'data' is the whole text").hasLineCount(1);
+    }
+
+    @Test
+    void new_directory_is_rejected_if_the_path_before_the_marker_exists_too() throws IOException {
+        Files.createDirectory(temporary.resolve("Disk"));
+        Path data = Files.createDirectory(temporary.resolve("Disk #2")).resolve("data");
+        assertThat(printed("data = " + data)).isEmpty();
+        assertThat(errors.toString()).contains("could be a value or contain a comment");
+    }
+
+    @Test
+    void comment_may_contain_a_path() throws IOException {
+        Path data = Files.createDirectory(temporary.resolve("ssd"));
+        assertThat(printed("data = " + data + " # was /srv/old")).contains("data = " + data);
+        assertThat(errors.toString()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a:1 ; b:2 ; c:3", "a:1, b:2 ;c:3"})
+    void semicolon_between_addresses_does_not_shorten_the_cluster(String text) throws IOException {
+        assertThat(printed("cluster = " + text)).isEmpty();
+        assertThat(errors.toString()).contains("could be a value or contain a comment");
+        assertThat(printed("cluster = a:1 # was a:1 ; b:2")).contains("cluster = a:1");
     }
 
     private List<String> printed(String contents) throws IOException {
