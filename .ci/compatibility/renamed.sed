@@ -6,3 +6,5 @@ s/\b((\w+(\(\))?\.)*\w+(\(\))?)\.lowLevel\(\)/dev.ariadne.sim.harness.Simulator.
 s/\.withCauses\(List\.of\((\w+)\)\)/.withFindings(List.of(), java.util.Optional.of(\1))/
 s/\bsim\.story\.(Cause|Section|SourceFile)\b/sim.cause.\1/
 s/\.newFinding\(\)/.newFinding(false)/
+/^package /!s/\bariadne\.sim\.(batch|cause|finding|report|run|search|settings|shrink)\./ariadne.sim.engine.\1./
+/^package /!s/\bariadne\.sim\.(advice|summary)\./ariadne.sim.suite.\1./

@@ -2,9 +2,9 @@ package planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Cause.Kind;
-import dev.ariadne.sim.cause.Conclusion;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Cause.Kind;
+import dev.ariadne.sim.engine.cause.Conclusion;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

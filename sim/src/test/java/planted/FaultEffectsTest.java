@@ -2,17 +2,17 @@ package planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Conclusion;
-import dev.ariadne.sim.cause.Investigation;
-import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.engine.cause.Conclusion;
+import dev.ariadne.sim.engine.cause.Investigation;
+import dev.ariadne.sim.engine.cause.Section;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.settings.Deadline;
+import dev.ariadne.sim.engine.shrink.RunBudget;
+import dev.ariadne.sim.engine.shrink.Variants;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.settings.Deadline;
-import dev.ariadne.sim.shrink.RunBudget;
-import dev.ariadne.sim.shrink.Variants;
 import dev.ariadne.sim.world.Activity;
 import java.io.IOException;
 import java.time.Duration;

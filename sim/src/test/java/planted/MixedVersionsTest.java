@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Patterns;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;

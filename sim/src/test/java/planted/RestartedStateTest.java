@@ -3,8 +3,8 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.RestartedState;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.RestartedState;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;

@@ -2,7 +2,7 @@ package planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Cause;
+import dev.ariadne.sim.engine.cause.Cause;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;

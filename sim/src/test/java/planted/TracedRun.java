@@ -3,12 +3,12 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Conclusion;
-import dev.ariadne.sim.cause.Investigation;
-import dev.ariadne.sim.cause.Patterns;
-import dev.ariadne.sim.cause.Reruns;
 import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Conclusion;
+import dev.ariadne.sim.engine.cause.Investigation;
+import dev.ariadne.sim.engine.cause.Patterns;
+import dev.ariadne.sim.engine.cause.Reruns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Chronicle;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.google.common.collect.ObjectArrays;
-import dev.ariadne.sim.finding.AcceptedFile;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;

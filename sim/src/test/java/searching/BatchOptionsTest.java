@@ -2,8 +2,8 @@ package searching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.batch.ShardResult;
 import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.engine.batch.ShardResult;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Fault;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
-import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.workload.Workload;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -3,6 +3,8 @@ package searching;
 import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
+import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.JavaProgram;
@@ -10,8 +12,6 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.settings.ReplayLine;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

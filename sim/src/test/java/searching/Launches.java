@@ -8,8 +8,8 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import com.google.common.collect.ObjectArrays;
-import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.settings.ReplayLine;
+import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static searching.Launches.find;
 
-import dev.ariadne.sim.search.FailureRate;
+import dev.ariadne.sim.engine.search.FailureRate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

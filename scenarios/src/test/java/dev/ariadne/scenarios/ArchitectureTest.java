@@ -104,23 +104,23 @@ class ArchitectureTest {
                     "sim.nemesis",
                     "sim.effects",
                     "sim.workload",
-                    "sim.search",
-                    "sim.cause",
+                    "sim.engine.search",
+                    "sim.engine.cause",
                     "sim.story",
                     "sim.harness",
                     "sim.stub",
-                    "sim.settings",
-                    "sim.run",
-                    "sim.finding",
-                    "sim.search.source",
-                    "sim.report",
-                    "sim.shrink",
+                    "sim.engine.settings",
+                    "sim.engine.run",
+                    "sim.engine.finding",
+                    "sim.engine.search.source",
+                    "sim.engine.report",
+                    "sim.engine.shrink",
                     "sim.debug.replay",
-                    "sim.batch",
+                    "sim.engine.batch",
                     "sim.junit.launch",
                     "sim.junit",
-                    "sim.summary",
-                    "sim.advice",
+                    "sim.suite.summary",
+                    "sim.suite.advice",
                     "sim.suite",
                     "sim.linux.host",
                     "sim.linux.tracer",
@@ -209,16 +209,16 @@ class ArchitectureTest {
         "dev.ariadne.sim.effects..",
         "dev.ariadne.sim.workload..",
         "dev.ariadne.sim.stub..",
-        "dev.ariadne.sim.settings..",
-        "dev.ariadne.sim.run..",
-        "dev.ariadne.sim.finding..",
-        "dev.ariadne.sim.search.source..",
-        "dev.ariadne.sim.report..",
-        "dev.ariadne.sim.shrink..",
-        "dev.ariadne.sim.batch..",
+        "dev.ariadne.sim.engine.settings..",
+        "dev.ariadne.sim.engine.run..",
+        "dev.ariadne.sim.engine.finding..",
+        "dev.ariadne.sim.engine.search.source..",
+        "dev.ariadne.sim.engine.report..",
+        "dev.ariadne.sim.engine.shrink..",
+        "dev.ariadne.sim.engine.batch..",
         "dev.ariadne.sim.junit..",
-        "dev.ariadne.sim.summary..",
-        "dev.ariadne.sim.advice..",
+        "dev.ariadne.sim.suite.summary..",
+        "dev.ariadne.sim.suite.advice..",
         "dev.ariadne.sim.suite..",
         "dev.ariadne.sim.lockstep..",
         "dev.ariadne.sim.linux..",
@@ -331,13 +331,13 @@ class ArchitectureTest {
             .resideInAPackage("dev.ariadne.sim.harness..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("dev.ariadne.sim.search..");
+            .resideInAPackage("dev.ariadne.sim.engine.search..");
 
     @ArchTest
     static final ArchRule runs_and_their_settings_do_not_depend_on_rendering = noClasses()
             .that(not(FORWARDER))
             .and()
-            .resideInAnyPackage("dev.ariadne.sim.harness..", "dev.ariadne.sim.settings..")
+            .resideInAnyPackage("dev.ariadne.sim.harness..", "dev.ariadne.sim.engine.settings..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.ariadne.sim.story..");

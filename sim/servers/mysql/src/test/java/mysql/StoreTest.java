@@ -2,7 +2,7 @@ package mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.WrongCommits;
+import dev.ariadne.sim.engine.cause.WrongCommits;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;

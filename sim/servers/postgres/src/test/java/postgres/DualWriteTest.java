@@ -2,7 +2,7 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Cause;
+import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.postgres.Postgres;

@@ -2,7 +2,7 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Patterns;
+import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.postgres.Postgres;

@@ -3,7 +3,7 @@ package postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static postgres.Jdbc.sql;
 
-import dev.ariadne.sim.cause.Cause;
+import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;

@@ -6,8 +6,8 @@ import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Patterns;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;

@@ -2,8 +2,8 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Patterns;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;

@@ -3,8 +3,8 @@ package postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static postgres.Jdbc.sql;
 
-import dev.ariadne.sim.cause.DisputedValues;
-import dev.ariadne.sim.cause.WrongCommits;
+import dev.ariadne.sim.engine.cause.DisputedValues;
+import dev.ariadne.sim.engine.cause.WrongCommits;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.observe.WrongData;

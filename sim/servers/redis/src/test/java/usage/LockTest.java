@@ -4,7 +4,7 @@ import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static redis.clients.jedis.params.SetParams.setParams;
 
-import dev.ariadne.sim.cause.Cause;
+import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;

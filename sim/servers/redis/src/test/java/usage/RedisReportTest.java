@@ -4,7 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Cause;
+import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;

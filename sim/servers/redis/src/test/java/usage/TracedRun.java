@@ -1,7 +1,7 @@
 package usage;
 
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Patterns;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;

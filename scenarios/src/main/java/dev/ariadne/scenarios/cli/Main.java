@@ -24,7 +24,7 @@ import dev.ariadne.scenarios.lab.planted.CorpusHuntCommand;
 import dev.ariadne.scenarios.lab.planted.HuntCommand;
 import dev.ariadne.scenarios.lab.planted.NeedsCommand;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
-import dev.ariadne.sim.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;

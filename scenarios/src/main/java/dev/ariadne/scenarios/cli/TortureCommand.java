@@ -8,7 +8,7 @@ import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.live.Torture;
-import dev.ariadne.sim.run.ProgressLine;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Count;
-import dev.ariadne.sim.run.Statistics;
+import dev.ariadne.sim.engine.run.Statistics;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.list;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.ReplicaTrace;
 import dev.ariadne.scenarios.run.Run;
-import dev.ariadne.sim.cause.SourceFile;
+import dev.ariadne.sim.engine.cause.SourceFile;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.story.Page;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
-import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.engine.run.OutputFolder;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;

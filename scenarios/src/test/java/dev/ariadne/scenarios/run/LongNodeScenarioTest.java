@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.run;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
-import dev.ariadne.sim.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.SeedBatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;

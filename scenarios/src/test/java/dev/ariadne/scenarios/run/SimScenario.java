@@ -4,9 +4,9 @@ import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.run.FailureKind;
 import java.util.List;
 
 /** Adapts a scenario to a simulation, for tests that add checks of their own. */

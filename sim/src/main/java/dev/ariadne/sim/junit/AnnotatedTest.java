@@ -1,11 +1,11 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.settings.ReplayLine;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.junit;
 
-import dev.ariadne.sim.settings.OptionCheck;
-import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.engine.settings.OptionCheck;
+import dev.ariadne.sim.engine.settings.Options;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.annotations.ApiStatus.Internal;
 

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Jdwp;
-import dev.ariadne.sim.batch.TestParts.Part;
+import dev.ariadne.sim.engine.batch.TestParts.Part;
+import dev.ariadne.sim.engine.run.DebuggedJvm;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.run.DebuggedJvm;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.Options;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

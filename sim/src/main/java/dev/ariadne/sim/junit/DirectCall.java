@@ -2,9 +2,9 @@ package dev.ariadne.sim.junit;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.UnfinishedWork;
-import dev.ariadne.sim.run.RunResult;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.junit.launch.JupiterIds;
-import dev.ariadne.sim.settings.BadSettingException;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;

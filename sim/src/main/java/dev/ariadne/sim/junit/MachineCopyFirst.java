@@ -2,9 +2,9 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.agent.install.Agent;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.settings.Options;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

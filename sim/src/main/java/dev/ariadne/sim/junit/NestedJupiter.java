@@ -1,6 +1,8 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.collect.ObjectArrays;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.Execution;
@@ -8,8 +10,6 @@ import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.List;
 import java.util.Map;

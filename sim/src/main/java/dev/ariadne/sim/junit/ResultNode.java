@@ -1,8 +1,8 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.launch.CopiedNode;
 import dev.ariadne.sim.junit.launch.Execution.Dynamic;
-import dev.ariadne.sim.report.SimFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

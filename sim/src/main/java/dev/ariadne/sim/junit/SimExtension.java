@@ -1,8 +1,8 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.UnfinishedWork;
-import dev.ariadne.sim.settings.BadSettingException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;

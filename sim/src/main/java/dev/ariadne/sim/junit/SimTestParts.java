@@ -1,17 +1,17 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.primitives.Longs;
-import dev.ariadne.sim.batch.SeedBatch;
-import dev.ariadne.sim.batch.TestParts;
-import dev.ariadne.sim.batch.TestParts.Part;
+import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.TestParts;
+import dev.ariadne.sim.engine.batch.TestParts.Part;
+import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.SeedRunner;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.OptionCheck;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.loading.OwnPackages;
-import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.SeedRunner;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.OptionCheck;
-import dev.ariadne.sim.settings.Options;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Jdwp;
-import dev.ariadne.sim.batch.TestParts;
+import dev.ariadne.sim.engine.batch.TestParts;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.library.Spring;
-import dev.ariadne.sim.settings.BadSettingException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.Optional;

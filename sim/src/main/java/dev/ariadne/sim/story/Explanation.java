@@ -1,7 +1,7 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
-import dev.ariadne.sim.cause.ListedFault;
+import dev.ariadne.sim.engine.cause.ListedFault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.StalledThread;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.story;
 
+import dev.ariadne.sim.engine.search.Inevitability;
+import dev.ariadne.sim.engine.search.Inevitability.Moment;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.search.Inevitability;
-import dev.ariadne.sim.search.Inevitability.Moment;
 import dev.ariadne.sim.text.Abbreviation;
 import java.util.ArrayList;
 import java.util.List;

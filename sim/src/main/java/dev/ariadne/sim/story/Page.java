@@ -2,10 +2,10 @@ package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.html.HtmlEscapers;
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Section;
-import dev.ariadne.sim.cause.SideBySide;
-import dev.ariadne.sim.cause.SourceFile;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Section;
+import dev.ariadne.sim.engine.cause.SideBySide;
+import dev.ariadne.sim.engine.cause.SourceFile;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfActivity;
 import dev.ariadne.sim.text.Abbreviation;

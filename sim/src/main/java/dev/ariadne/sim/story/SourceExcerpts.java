@@ -3,7 +3,7 @@ package dev.ariadne.sim.story;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
-import dev.ariadne.sim.cause.SourceFile;
+import dev.ariadne.sim.engine.cause.SourceFile;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

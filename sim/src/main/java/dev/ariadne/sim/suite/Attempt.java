@@ -1,11 +1,11 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.machine.WayOutError;
-import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.text.Abbreviation;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.file.ProjectFolder;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestProcess;
 import dev.ariadne.sim.option.OptionNames;
-import dev.ariadne.sim.settings.BuildTool;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.library.TestEngines;
-import dev.ariadne.sim.settings.BadSettingException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.schedule.Schedule;
-import dev.ariadne.sim.settings.Intensity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.settings.ReplayLine;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

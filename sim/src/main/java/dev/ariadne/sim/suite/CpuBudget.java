@@ -1,6 +1,6 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.settings.Deadline;
+import dev.ariadne.sim.engine.settings.Deadline;
 import java.time.Duration;
 
 /** The CPU time that a search may use from now on. */

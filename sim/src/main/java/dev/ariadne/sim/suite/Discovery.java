@@ -1,12 +1,12 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.junit.launch.VintagePlaces;
-import dev.ariadne.sim.settings.BadSettingException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Options;
 import java.util.List;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryListener;

@@ -1,16 +1,16 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.settings.Deadline;
+import dev.ariadne.sim.engine.settings.Intensity;
+import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
-import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.run.RunResult.Ended;
-import dev.ariadne.sim.settings.Deadline;
-import dev.ariadne.sim.settings.Intensity;
-import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.settings.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,22 +1,22 @@
 package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Streams;
-import dev.ariadne.sim.batch.Diagnoser;
-import dev.ariadne.sim.batch.KeptPlans;
-import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.batch.Diagnoser;
+import dev.ariadne.sim.engine.batch.KeptPlans;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.report.Diagnosis;
+import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.report.TracedRun;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.search.FailureRate;
+import dev.ariadne.sim.engine.settings.Intensity;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.report.Diagnosis;
-import dev.ariadne.sim.report.FailureReport;
-import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.report.TracedRun;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.search.FailureRate;
-import dev.ariadne.sim.settings.Intensity;
-import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.suite.summary.Outcome;
 import dev.ariadne.sim.text.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class FailureAnalysis {
      * @param order the tests with which the failure occurs on every seed in the order of the build, or an empty list. A plain JVM can confirm such a
      *     failure.
      */
-    record Finding(Verdict verdict, List<SelectedTest> order) {}
+    record Result(Verdict verdict, List<SelectedTest> order) {}
 
     private final Evidence evidence;
     private final Attempt first;
@@ -67,12 +67,12 @@ final class FailureAnalysis {
     }
 
     /** Returns nothing if the results do not repeat. */
-    Optional<Finding> run() {
+    Optional<Result> run() {
         if (first.doesNotEnd()) { // each failing experiment would take until a limit is reached
             Setup alone = first.setup().with(List.of(test));
             boolean isolates =
                     first.type() == FailureType.BUDGET && first.setup().tests.size() > 1 && reruns.fails(alone);
-            return Optional.of(new Finding(withoutExperiments(isolates ? alone : first.setup()), List.of()));
+            return Optional.of(new Result(withoutExperiments(isolates ? alone : first.setup()), List.of()));
         }
         FailureExperiments.Sample alone = null;
         for (Setup context : contexts()) {
@@ -81,13 +81,13 @@ final class FailureAnalysis {
             if (sample.dependsOnSeed() && needsChangeOfDate(context)) {
                 String cause = "The test fails " + context.conditions.describeAgainst(settings.conditions)
                         + ", so that the date or the hour changes between two of its readings of the clock.";
-                return Optional.of(new Finding(diagnosed(Outcome.CONDITIONS, context, cause), List.of()));
+                return Optional.of(new Result(diagnosed(Outcome.CONDITIONS, context, cause), List.of()));
             } else if (sample.dependsOnSeed()) {
                 return ofSeed(isolated(sample));
             } else if (sample.alwaysFails()) {
                 Optional<Verdict> ofConditions = ofConditions(context, settings.conditions);
                 if (ofConditions.isPresent()) {
-                    return ofConditions.map(verdict -> new Finding(verdict, List.of()));
+                    return ofConditions.map(verdict -> new Result(verdict, List.of()));
                 } else if (!alone.alwaysFails()) {
                     return Optional.of(ofPollution(context));
                 }
@@ -167,7 +167,7 @@ final class FailureAnalysis {
                 new Verdict.Failure(report, first.message(), replay, null));
     }
 
-    private Optional<Finding> ofSeed(FailureExperiments.Sample sample) {
+    private Optional<Result> ofSeed(FailureExperiments.Sample sample) {
         Attempt failed = Objects.requireNonNull(sample.failed);
         SimulatedTests simulation = new SimulatedTests(sample.setup, test, settings);
         FailureRate rate = new FailureRate(sample.failures, sample.runs);
@@ -221,7 +221,7 @@ final class FailureAnalysis {
             reason = cause + " " + reason;
             report = report.withLine(0, cause);
         }
-        return Optional.of(new Finding(verdict(outcome, reason, failed, simulation, diagnosis, report), List.of()));
+        return Optional.of(new Result(verdict(outcome, reason, failed, simulation, diagnosis, report), List.of()));
     }
 
     /**
@@ -243,12 +243,12 @@ final class FailureAnalysis {
                 + reference.describeAgainst(needed) + ".";
     }
 
-    private Finding ofPollution(Setup failing) {
+    private Result ofPollution(Setup failing) {
         Setup order = reruns.shrink(failing, reruns::fails);
         if (order.tests.size() == 2) {
             order.tests.stream().filter(other -> !other.equals(test)).forEach(polluters::add);
         }
-        return new Finding(
+        return new Result(
                 diagnosed(Outcome.ORDER, order, describePollution(order, test)),
                 evidence.failedFirst ? order.tests : List.of());
     }
@@ -258,21 +258,21 @@ final class FailureAnalysis {
     }
 
     /** Explains a test that fails alone on every seed, although it has passed with other tests. */
-    private Optional<Finding> ofMissingSetUp(Setup alone) {
+    private Optional<Result> ofMissingSetUp(Setup alone) {
         Attempt passed = Objects.requireNonNull(evidence.passed);
         FailureExperiments.Sample usual = reruns.sample(passed.setup(), FailureExperiments.SEEDS);
         if (usual.failed != null || evidence.failedFirst) {
             return usual.dependsOnSeed()
                     ? ofSeed(usual)
-                    : Optional.of(new Finding(withoutExperiments(), List.of()))
+                    : Optional.of(new Result(withoutExperiments(), List.of()))
                             .filter(any -> reruns.fails(first.setup()) && passesAgain(passed));
         } else if (!settings.isSearch()) {
             return Optional.of(
-                    new Finding(Verdict.ofPassed(passed.execution()), List.of())); // only a search varies the order
+                    new Result(Verdict.ofPassed(passed.execution()), List.of())); // only a search varies the order
         }
         String cause = "The test fails alone, and passes after "
                 + others(reruns.shrink(passed.setup(), reruns::passes), test) + ".";
-        return Optional.of(new Finding(diagnosed(Outcome.ORDER, alone, cause), List.of()));
+        return Optional.of(new Result(diagnosed(Outcome.ORDER, alone, cause), List.of()));
     }
 
     private static String others(Setup order, SelectedTest test) {

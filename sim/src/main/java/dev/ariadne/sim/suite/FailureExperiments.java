@@ -1,10 +1,10 @@
 package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.engine.settings.Intensity;
+import dev.ariadne.sim.engine.settings.Seeds;
+import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.settings.Intensity;
-import dev.ariadne.sim.settings.Seeds;
-import dev.ariadne.sim.shrink.RunBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

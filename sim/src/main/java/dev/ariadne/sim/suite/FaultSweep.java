@@ -1,16 +1,16 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.advice.Oracles;
-import dev.ariadne.sim.advice.Oracles.Alarm;
-import dev.ariadne.sim.advice.ProjectCode;
+import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.schedule.Step;
-import dev.ariadne.sim.search.Sweep;
 import dev.ariadne.sim.suite.FaultedTest.Result;
-import dev.ariadne.sim.summary.Advice;
-import dev.ariadne.sim.summary.Advice.Finding;
-import dev.ariadne.sim.summary.Advice.State;
+import dev.ariadne.sim.suite.advice.Oracles;
+import dev.ariadne.sim.suite.advice.Oracles.Alarm;
+import dev.ariadne.sim.suite.advice.ProjectCode;
+import dev.ariadne.sim.suite.summary.Advice;
+import dev.ariadne.sim.suite.summary.Advice.Finding;
+import dev.ariadne.sim.suite.summary.Advice.State;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,16 +1,16 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.advice.FaultedRun;
-import dev.ariadne.sim.advice.Oracles;
-import dev.ariadne.sim.advice.Oracles.Alarm;
-import dev.ariadne.sim.advice.ProjectCode;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.search.Survey;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.RunResult.Ended;
-import dev.ariadne.sim.search.Survey;
+import dev.ariadne.sim.suite.advice.FaultedRun;
+import dev.ariadne.sim.suite.advice.Oracles;
+import dev.ariadne.sim.suite.advice.Oracles.Alarm;
+import dev.ariadne.sim.suite.advice.ProjectCode;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,8 @@ package dev.ariadne.sim.suite;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.google.common.io.MoreFiles;
+import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.hook.file.RealFileBackup;
-import dev.ariadne.sim.run.OutputFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
+import dev.ariadne.sim.engine.settings.Intensity;
+import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.settings.Intensity;
-import dev.ariadne.sim.settings.Seeds;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Mixer;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.Options;
 
 /** The values of {@code -Dsim.all}. */
 enum Mode {

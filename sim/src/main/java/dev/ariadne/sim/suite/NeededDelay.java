@@ -1,10 +1,10 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.Runner;
 import java.util.List;
 
 /** Measures how long threads must be held for a failure, by repeating its run with shorter holds. */

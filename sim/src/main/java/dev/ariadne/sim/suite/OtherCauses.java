@@ -1,10 +1,10 @@
 package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Comparators;
+import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.run.FailureKind;
-import dev.ariadne.sim.summary.Outcome;
-import dev.ariadne.sim.summary.TestResult;
+import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.TestResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,7 +39,7 @@ final class OtherCauses {
                 own.add(later);
                 Verdict verdict = new FailureAnalysis(own, settings, polluters)
                         .run()
-                        .map(FailureAnalysis.Finding::verdict)
+                        .map(FailureAnalysis.Result::verdict)
                         .orElse(null);
                 if (verdict != null && verdict.failure() != null && known.add(causeOf(verdict, later))) {
                     causes.add(new TestResult.Cause(

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.run.ChildJvm;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.run.ChildJvm;
-import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.text.Quantities;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

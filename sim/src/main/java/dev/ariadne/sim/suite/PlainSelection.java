@@ -1,9 +1,9 @@
 package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Comparators;
+import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.settings.Deadline;
-import dev.ariadne.sim.summary.PlainRun;
+import dev.ariadne.sim.suite.summary.PlainRun;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

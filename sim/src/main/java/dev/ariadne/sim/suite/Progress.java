@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.settings.BuildTool;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;

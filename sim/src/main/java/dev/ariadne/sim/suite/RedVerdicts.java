@@ -1,12 +1,12 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.report.FailureReport;
-import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.suite.summary.Outcome;
 import dev.ariadne.sim.text.Abbreviation;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.advice.FaultedRun;
-import dev.ariadne.sim.batch.SeedBatch;
-import dev.ariadne.sim.batch.TestParts;
+import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.TestParts;
+import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.DebuggedTest;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.report.SimFailure;
+import dev.ariadne.sim.suite.advice.FaultedRun;
 import java.util.List;
 
 /** Performs the runs of one test that the options select, such as the seed of a replay line. */

@@ -1,14 +1,14 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.junit.AnnotatedTestCount;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.summary.Advice;
-import dev.ariadne.sim.summary.BuildReport;
-import dev.ariadne.sim.summary.JvmResults;
-import dev.ariadne.sim.summary.TestResult;
+import dev.ariadne.sim.suite.summary.Advice;
+import dev.ariadne.sim.suite.summary.BuildReport;
+import dev.ariadne.sim.suite.summary.JvmResults;
+import dev.ariadne.sim.suite.summary.TestResult;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

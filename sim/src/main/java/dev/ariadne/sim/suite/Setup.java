@@ -2,9 +2,9 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.world.Variation;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.OptionCheck;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.junit.JunitVersion;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.OptionCheck;
-import dev.ariadne.sim.settings.Options;
 import java.util.List;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.EngineDiscoveryRequest;

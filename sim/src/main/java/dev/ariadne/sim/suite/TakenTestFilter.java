@@ -1,7 +1,7 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.library.TestEngines;
-import dev.ariadne.sim.settings.BadSettingException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;

@@ -2,11 +2,11 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.BuildTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

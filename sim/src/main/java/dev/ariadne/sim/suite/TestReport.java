@@ -2,8 +2,8 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Execution.Dynamic;
-import dev.ariadne.sim.summary.AcceptedTests;
-import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.suite.summary.AcceptedTests;
+import dev.ariadne.sim.suite.summary.Outcome;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.batch.Diagnoser;
+import dev.ariadne.sim.engine.batch.Diagnoser;
+import dev.ariadne.sim.engine.report.Diagnosis;
+import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.report.Diagnosis;
-import dev.ariadne.sim.report.FailureReport;
-import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.SavedPlans;
-import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.suite.summary.Outcome;
 import dev.ariadne.sim.world.Variation;
 import dev.ariadne.sim.world.Variations;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.launch.Execution;
-import dev.ariadne.sim.report.FailureReport;
-import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.summary.Outcome;
-import dev.ariadne.sim.summary.PlainRun;
-import dev.ariadne.sim.summary.TestResult;
+import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.PlainRun;
+import dev.ariadne.sim.suite.summary.TestResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

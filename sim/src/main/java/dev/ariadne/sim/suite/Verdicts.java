@@ -6,8 +6,8 @@ import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.summary.Outcome;
-import dev.ariadne.sim.summary.PlainRun;
+import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.PlainRun;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,8 +76,8 @@ final class Verdicts {
             verdicts.put(test.id(), analysis.withoutExperiments());
             return;
         }
-        FailureAnalysis.Finding finding = analysis.run().orElse(null);
-        if (finding == null) {
+        FailureAnalysis.Result result = analysis.run().orElse(null);
+        if (result == null) {
             undecided.put(
                     test.id(),
                     "Its result on a machine does not repeat, and seed " + failed.seed() + " failed: "
@@ -85,11 +85,11 @@ final class Verdicts {
             return;
         }
         Verdict verdict =
-                finding.verdict().withOtherCauses(OtherCauses.of(evidence, finding.verdict(), settings, polluters));
+                result.verdict().withOtherCauses(OtherCauses.of(evidence, result.verdict(), settings, polluters));
         // The run of all tests on a plain JVM has this order too.
-        if (!finding.order().isEmpty() && !settings.checksOnPlainJvm && !evidence.usesDocker) {
+        if (!result.order().isEmpty() && !settings.checksOnPlainJvm && !evidence.usesDocker) {
             PlainJvm.Result plain = PlainJvm.run(
-                            finding.order(), any -> settings.hang, any -> settings.deadline.hasPassed(), settings)
+                            result.order(), any -> settings.hang, any -> settings.deadline.hasPassed(), settings)
                     .get(test.id());
             verdict = plain != null && plain.isRed() ? verdict.confirmed(SAME_ORDER) : verdict;
         }

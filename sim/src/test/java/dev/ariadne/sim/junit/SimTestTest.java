@@ -3,11 +3,11 @@ package dev.ariadne.sim.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
-import dev.ariadne.sim.settings.BuildTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.Section;
-import dev.ariadne.sim.cause.SourceFile;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.Section;
+import dev.ariadne.sim.engine.cause.SourceFile;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.world.Activity;

@@ -7,7 +7,7 @@ import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.search.Engine;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.ObjectVerdict;
-import dev.ariadne.sim.run.ProgressLine;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

@@ -7,7 +7,7 @@ import dev.ariadne.scenarios.embedded.EmbeddedStore;
 import dev.ariadne.scenarios.embedded.PowerLoss;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.disk.DiskModel;
-import dev.ariadne.sim.run.ProgressLine;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,7 +5,7 @@ import com.google.common.base.Splitter;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.run.ScenarioStatistics;
-import dev.ariadne.sim.run.Statistics;
+import dev.ariadne.sim.engine.run.Statistics;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

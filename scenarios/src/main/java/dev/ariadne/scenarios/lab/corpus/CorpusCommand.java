@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.lab.corpus;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.corpus.FeatureTable.Kind;
-import dev.ariadne.sim.run.ProgressLine;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.ariadne.scenarios.lab.determinism;
 
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.ParallelRuns;
-import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.lab.determinism;
 
 import dev.ariadne.scenarios.lab.determinism.RunEnvironment.Seeds;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Parting;
-import dev.ariadne.sim.run.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

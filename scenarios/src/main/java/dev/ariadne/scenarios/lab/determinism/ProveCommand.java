@@ -10,7 +10,7 @@ import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Run;
-import dev.ariadne.sim.run.ProgressLine;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.cli.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Violation;
-import dev.ariadne.sim.run.ProgressLine;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;

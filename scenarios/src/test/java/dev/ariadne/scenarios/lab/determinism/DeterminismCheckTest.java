@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.lab.determinism.RunEnvironment.Seeds;
+import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import dev.ariadne.sim.harness.Fingerprint;
-import dev.ariadne.sim.run.ProgressLine;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.ariadne.maven;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.engine.settings.MavenCommand;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.settings.MavenCommand;
-import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.summary.BuildReport;
+import dev.ariadne.sim.suite.summary.BuildReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;

@@ -1,11 +1,11 @@
 package dev.ariadne.maven;
 
 import dev.ariadne.maven.TestExecution.Runner;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.settings.OptionCheck;
-import dev.ariadne.sim.summary.AcceptedTests;
+import dev.ariadne.sim.suite.summary.AcceptedTests;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.ariadne.sim.debug.replay;
 
 import dev.ariadne.sim.agent.Jdwp;
+import dev.ariadne.sim.engine.report.TracedRun;
+import dev.ariadne.sim.engine.run.DebuggedJvm;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Hung;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.report.TracedRun;
-import dev.ariadne.sim.run.DebuggedJvm;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.RunResult.Hung;
-import dev.ariadne.sim.run.Runner;
-import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.Options;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

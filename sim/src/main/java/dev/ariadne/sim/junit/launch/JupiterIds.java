@@ -1,6 +1,6 @@
 package dev.ariadne.sim.junit.launch;
 
-import dev.ariadne.sim.settings.ReplayLine;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.postgres.common;
 
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.CauseFinder;
-import dev.ariadne.sim.cause.DisputedValues;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.CauseFinder;
+import dev.ariadne.sim.engine.cause.DisputedValues;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.postgres.common;
 
-import dev.ariadne.sim.cause.CommitLog;
+import dev.ariadne.sim.engine.cause.CommitLog;
 import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.postgres.common;
 
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.CauseFinder;
-import dev.ariadne.sim.cause.SideBySide;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.CauseFinder;
+import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.postgres.common.Transaction.Step;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.postgres.common;
 
-import dev.ariadne.sim.cause.DisputedValues;
-import dev.ariadne.sim.cause.SideBySide;
+import dev.ariadne.sim.engine.cause.DisputedValues;
+import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.linux.server.Texts;
 import dev.ariadne.sim.world.Activity;

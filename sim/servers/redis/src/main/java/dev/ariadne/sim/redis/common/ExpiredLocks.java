@@ -3,9 +3,9 @@ package dev.ariadne.sim.redis.common;
 import static dev.ariadne.sim.text.Quantities.duration;
 import static dev.ariadne.sim.text.Quantities.seconds;
 
-import dev.ariadne.sim.cause.Cause;
-import dev.ariadne.sim.cause.CauseFinder;
-import dev.ariadne.sim.cause.DisputedValues;
+import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.CauseFinder;
+import dev.ariadne.sim.engine.cause.DisputedValues;
 import dev.ariadne.sim.redis.common.Leases.Lease;
 import dev.ariadne.sim.redis.common.Leases.Request;
 import dev.ariadne.sim.world.Activity;

@@ -1,0 +1,243 @@
+package dev.ariadne.sim.engine.batch;
+
+import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.engine.finding.Finding;
+import dev.ariadne.sim.engine.finding.Findings;
+import dev.ariadne.sim.engine.run.ProgressLine;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Hung;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.run.SavedPlans;
+import dev.ariadne.sim.engine.run.Search;
+import dev.ariadne.sim.engine.search.Sweep;
+import dev.ariadne.sim.engine.search.SweepCoverage;
+import dev.ariadne.sim.engine.search.SweepProgress;
+import dev.ariadne.sim.engine.search.source.SavedFindings;
+import dev.ariadne.sim.engine.search.source.Scheduler;
+import dev.ariadne.sim.engine.settings.Deadline;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.text.Quantities;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Performs the runs of a batch once, passes every result to its {@link BatchResults}, and saves the progress for the next job. */
+final class BatchSearch {
+    /** A batch with a deadline repeats its first run after this share of its time, because it may never reach its last seed. */
+    private static final int PERCENT_BEFORE_REPETITION = 50;
+
+    /** Only this many of the most serious findings are saved, so that the next job has time for new runs. */
+    private static final int SAVED_FINDINGS_MAX = 20;
+
+    private static final String OUT_OF_TIME = ", because the time limit was reached";
+
+    private final Runner runner;
+    private final Options options;
+    private final SeedSelection selection;
+    private final SearchTime time;
+    private final BatchReports reports;
+    private final BiConsumer<RunResult, Finding> onFailure;
+    private final BatchResults results;
+    private final StopRule stop;
+    private final ProgressLine progress;
+    private final @Nullable ProgressFile progressFile;
+    private final SweepProgress resumed;
+    private final Sources sources;
+    private final Search search;
+
+    /** Null unless the batch has a sweep and saves its progress. */
+    private final @Nullable ProgramVersion version;
+
+    private volatile boolean hasResult;
+    private volatile boolean isStopped;
+
+    /** Whether the test would fail only because no fault has happened. The deadline then waits for the first faults of the sweep. */
+    private volatile boolean lacksFaults;
+
+    BatchSearch(SeedBatch batch, BiConsumer<RunResult, Finding> onFailure) {
+        runner = batch.runner;
+        options = batch.options;
+        selection = batch.selection;
+        time = batch.time;
+        reports = batch.reports;
+        this.onFailure = onFailure;
+        Findings findings = new Findings(batch.acceptance, runner.isStrict());
+        results = new BatchResults(runner, selection, findings);
+        stop = new StopRule(options);
+        progress = runner.progress(selection.seeds().size());
+        progress.endsAfter(time::left);
+        progressFile = batch.progressFile;
+        resumed = new SweepProgress(batch.savedProgress);
+        sources = new Sources(batch, resumed, findings);
+        version = progressFile != null && sources.sweepObstacle == null
+                ? new ProgramVersion(resumed, runner, options)
+                : null;
+        search = new Search(runner, sources.scheduler, runner.hang, this::ended)
+                .revising(batch.acceptance::revise)
+                .followingUp(reports::followUpOf);
+    }
+
+    BatchResults run() {
+        if (!selection.seeds().isEmpty() && !options.time().isZero()) {
+            Deadline pause = time.deadline.share(PERCENT_BEFORE_REPETITION);
+            warmUp(search.peek().orElseThrow());
+            search.startingWhile(() -> !hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent())))
+                    .run(options.threads(), sources::newTrace);
+            repeatFirstRun();
+            search.startingWhile(() -> (!time.isUp() || (lacksFaults && sources.sweep.lacksTrials())) && !isStopped)
+                    .run(options.threads(), sources::newTrace);
+        }
+        progress.clear();
+        results.seconds = progress.seconds();
+        if (!runner.needsIsolation()) {
+            results.strategy = sources.finish();
+            recordOmissions();
+            recordCoverage();
+        }
+        return results;
+    }
+
+    /** The warm-up is the first run of the search. If it hangs, the search repeats it, because loading the classes may have taken the time. */
+    private void warmUp(Branch first) {
+        runner.warmUp(
+                first,
+                sources.newTrace(),
+                options.threads(),
+                () -> sources.sweepObstacle == null && !isStopped && !time.isUp(),
+                run -> {
+                    boolean needsRevision = results.findings
+                            .acceptance
+                            .revise(first, run)
+                            .filter(revised -> !time.isUp() || !Search.mayOmit(revised, first, run))
+                            .isPresent();
+                    if (run instanceof Hung) {
+                        results.warmUp = run;
+                    } else if (!needsRevision) {
+                        results.warmUp = run;
+                        Runnable followUp = reports.followUpOf(run);
+                        if (search.deliver(run) && followUp != null) {
+                            followUp.run();
+                        }
+                    }
+                });
+    }
+
+    /** Records a run, and returns whether the search continues. */
+    private boolean ended(Branch branch, RunResult run) {
+        Scheduler.Source source = sources.scheduler.sourceOfOldestRun();
+        if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(branch.given(), run)) {
+            results.remarks.add("warning: The failing plan of seed " + run.seed()
+                    + " from an earlier job was dropped, because the test now permits fewer faults. To replay it: "
+                    + runner.command(run, null));
+        } else {
+            add(branch, run, source.isAdditional());
+        }
+        return !isStopped && !runner.needsIsolation();
+    }
+
+    private void add(Branch branch, RunResult run, boolean isAdditional) {
+        Finding failure = results.add(branch, run, isAdditional).orElse(null);
+        if (version != null) {
+            version.add(branch, run);
+        }
+        if (failure != null || !isAdditional) {
+            hasResult = true;
+            stop.add(run, failure);
+        }
+        if (failure != null && !runner.needsIsolation()) {
+            progress.clear();
+            onFailure.accept(run, failure);
+            reports.add(run, failure, results.findings.otherThan(failure), run.isCostly());
+        }
+        isStopped = stop.isMet(sources.sweep.isExploring());
+        if (!stop.endsWithFailure() && !isAdditional && !isStopped) {
+            progress.expectAtLeast(sources.plannedCrashes());
+            progress.done(results.statistics().failures());
+        } else if (stop.endsWithFailure() && options.shrinkBudget(true) > 0 && !run.isCostly()) {
+            time.reserveForReports();
+        }
+        lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
+    }
+
+    /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. No deadline prevents this, because the verdict depends on it. */
+    private void repeatFirstRun() {
+        RunResult first = results.first;
+        if (first == null
+                || options.isCommandLine()
+                || results.statistics().failures() > 0
+                || runner.needsIsolation()) {
+            return;
+        }
+        RunResult again = runner.withPurpose("check of determinism", () -> runner.run(first.seed(), first.given()));
+        results.repetition = again;
+        if (first.equals(results.warmUp) && first.failure() == null && again.failure() != null) {
+            add(Branch.ofSeed(again.seed()), again, /* isAdditional= */ true);
+        }
+    }
+
+    private void recordOmissions() {
+        if (results.statistics().failures() > 0) {
+            return;
+        }
+        long left = selection.seeds().size() - results.seedsRun;
+        if (search.peek().isPresent()) {
+            String runs = left > 0 ? Quantities.count(left, "seed") : "the last runs";
+            results.omissions.add(0, runs + OUT_OF_TIME);
+            if (sources.varied.areLacking()) {
+                results.omissions.add("the varied runs" + OUT_OF_TIME);
+            }
+            if (progressFile != null && sources.sweep.awaitsFirstTrials()) {
+                results.remarks.add(
+                        "warning: This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu until this warning disappears.");
+            }
+        }
+        if (sources.races.areLacking()) {
+            results.omissions.add("the races between requests" + OUT_OF_TIME);
+        }
+        if (sources.threads.lacksDataRaceRuns()) {
+            results.omissions.add("the search for data races" + OUT_OF_TIME);
+        }
+        for (Plan plan : sources.saved.unrepeated()) {
+            results.omissions.add("seed " + plan.seed() + ", which failed in an earlier job");
+        }
+    }
+
+    /** Adds the coverage and its gaps to the results, and saves the progress for the next job. */
+    private void recordCoverage() {
+        Optional<Sweep> sweep = sources.sweep.sweep();
+        SweepCoverage.Report report =
+                sweep.map(begun -> begun.report(results.seedsRun)).orElse(null);
+        results.isExploring = sources.sweep.isExploring();
+        if (results.suitsSweep && (report == null || !report.hasBegun())) {
+            results.sweepObstacle = Objects.requireNonNullElseGet(sources.sweepObstacle, () -> sweepObstacle(report));
+        }
+        if (report != null) {
+            results.cover(report, options.shard());
+        }
+        if (progressFile != null) {
+            sweep.ifPresentOrElse(begun -> begun.save(results.seedsRun), resumed::keepCoverage);
+            Stream<Plan> found = results.findings.all().stream()
+                    .filter(finding -> finding.severity != Severity.ACCEPTED)
+                    .limit(SAVED_FINDINGS_MAX)
+                    .map(finding -> finding.planForNextJob);
+            resumed.jobEnded(
+                    selection.count(),
+                    Stream.concat(found, sources.saved.unrepeated().stream()).toList());
+            progressFile.write(resumed);
+        }
+    }
+
+    /** Returns why a requested sweep has not begun, although the test has machines and faults. */
+    private String sweepObstacle(SweepCoverage.@Nullable Report report) {
+        if (report != null && report.runs() > 0) {
+            return "no run without faults passed";
+        } else if (results.seedsRun >= selection.seeds().size()) {
+            return "no seed was left for it";
+        }
+        return isStopped ? "a failure ended the search" : "the time limit was reached";
+    }
+}

@@ -1,0 +1,181 @@
+package dev.ariadne.sim.engine.batch;
+
+import com.google.common.base.Ascii;
+import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.finding.Finding;
+import dev.ariadne.sim.engine.report.SweepSummary;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.harness.BatchReport;
+import dev.ariadne.sim.text.Quantities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Renders the results of a batch: all of them for a file, and for the console only those that the reader can act on. */
+final class BatchSummary {
+    private static final int FINDING_WIDTH = 150;
+    private static final String FINDINGS = "Findings: ";
+
+    private final Runner runner;
+    private final BatchResults results;
+
+    /** Names the page or the file that has the details. */
+    private final String details;
+
+    BatchSummary(Runner runner, BatchResults results, Optional<String> coveragePage) {
+        this.runner = runner;
+        this.results = results;
+        details = "Coverage: " + coveragePage.orElse(runner.folder.pathOf(SeedBatch.SUMMARY_FILE));
+    }
+
+    private String headline() {
+        BatchReport report = results.tally.report();
+        List<Long> seeds = results.failures().stream()
+                .flatMap(finding -> finding.seeds().stream())
+                .sorted()
+                .toList();
+        String result = results.failures().isEmpty()
+                ? results.count(results.seedsRun - results.skippedRuns()) + " passed"
+                : results.failed(seeds, results.statistics().failures());
+        return runner.folder.test() + ": " + result + " (" + Quantities.count(report.events(), "event") + ", "
+                + Quantities.count(report.nanos() / 1_000_000_000, "simulated second") + ", "
+                + results.coverage.fileSystems() + "hash " + report.hash() + ")";
+    }
+
+    List<String> whole() {
+        List<String> lines = new ArrayList<>(results.coverage.lines());
+        lines.addAll(results.effects.lines());
+        results.strategy().ifPresent(lines::add);
+        lines.addAll(results.progressLines());
+        lines.addAll(results.coverage.scheduleLines());
+        lines.addAll(results.races.report());
+        lines.addAll(results.tolerated.summary());
+        if (results.codeCoverage != null) {
+            lines.addAll(results.codeCoverage.gapLines());
+        }
+        lines.addAll(exceptions());
+        lines.addAll(results.warnings());
+        lines.addAll(findings());
+        if (results.codeCoverage != null) {
+            lines.add(details);
+        }
+        return underHeadline(lines);
+    }
+
+    List<String> ofPassedTest() {
+        List<String> lines = new ArrayList<>(results.coverage.lines());
+        lines.addAll(results.effects.lines());
+        if (results.sweep == null) {
+            lines.addAll(results.coverage.scheduleLines());
+        }
+        lines.addAll(exceptions());
+        lines.addAll(results.tolerated.urgentGaps());
+        results.races.summary().ifPresent(lines::add);
+        results.warnings().stream().findFirst().ifPresent(lines::add);
+        lines.addAll(findings());
+        lines.addAll(coverage(/* namesHandlers= */ true));
+        return underHeadline(lines);
+    }
+
+    /** Returns the lines that end the output of a failed test. Build tools print them twice, so the coverage has only one line. */
+    List<String> ending() {
+        List<String> lines = findings();
+        List<String> coverage = coverage(/* namesHandlers= */ false);
+        if (!coverage.isEmpty()) {
+            lines.add(String.join(". ", coverage));
+        }
+        return lines;
+    }
+
+    private List<String> underHeadline(List<String> lines) {
+        List<String> all = new ArrayList<>(List.of(headline()));
+        lines.forEach(line -> all.add("  " + line));
+        return all;
+    }
+
+    /** Returns the lines that only an unusual batch has. */
+    private List<String> exceptions() {
+        List<String> lines = new ArrayList<>();
+        results.omissions.forEach(omission -> lines.add("Not run: " + omission));
+        results.skipReason()
+                .ifPresent(
+                        reason -> lines.add("Skipped: " + results.count(results.skippedRuns()) + " (" + reason + ")"));
+        BatchReport report = results.tally.report();
+        // The faults come last, under their names in plans. Another line lists them under the names that the test uses.
+        int faults =
+                results.coverage.hasRequestedKinds() ? report.faults().never().size() : 0;
+        List<String> never = report.never().subList(0, report.never().size() - faults);
+        if (!never.isEmpty()) {
+            lines.add("Never reached: " + String.join(", ", never));
+        }
+        lines.addAll(results.remarks);
+        return lines;
+    }
+
+    private List<String> coverage(boolean namesHandlers) {
+        List<String> lines = new ArrayList<>();
+        List<String> gaps = new ArrayList<>();
+        results.strategy().ifPresent(lines::add);
+        results.obstacleLine().ifPresent(lines::add);
+        SweepSummary code = results.codeCoverage;
+        if (code != null) {
+            code.progressLine().ifPresent(lines::add);
+            Optional<String> handlers = code.fewHandlers().filter(any -> namesHandlers);
+            handlers.ifPresent(lines::add);
+            gaps.addAll(code.gapCounts(handlers.isEmpty()));
+        }
+        gaps.addAll(results.tolerated.counts());
+        if (!gaps.isEmpty() && namesHandlers) {
+            lines.add("Gaps: " + String.join(", ", gaps));
+        }
+        if (code != null || !gaps.isEmpty() || !results.effects.isEmpty()) {
+            lines.add(details);
+        }
+        return lines;
+    }
+
+    private List<String> findings() {
+        List<String> lines = new ArrayList<>();
+        for (Finding finding : results.findings.all()) {
+            lines.add(lineOf(
+                    results.findings.isUnsaved(finding)
+                            ? "unsaved"
+                            : finding.severity.name().toLowerCase(Locale.ROOT),
+                    finding.id,
+                    Ascii.truncate(finding.first.summary(), FINDING_WIDTH, "...") + " (" + remarksOn(finding) + ")"));
+        }
+        for (FindingId id : results.findings.stale()) {
+            lines.add(lineOf(
+                    "stale",
+                    id,
+                    "No run has shown this finding. If it is fixed, remove it from " + AcceptedFile.NAME + "."));
+        }
+        for (int i = 0; i < lines.size(); i++) {
+            lines.set(i, (i == 0 ? FINDINGS : " ".repeat(FINDINGS.length())) + lines.get(i));
+        }
+        return lines;
+    }
+
+    private static String lineOf(String label, FindingId id, String text) {
+        return String.format(Locale.ROOT, "%-8s %-11s  %s", label, id, text);
+    }
+
+    private String remarksOn(Finding finding) {
+        String runs = Quantities.count(finding.runs(), "run");
+        if (finding.id.isWildcard()) {
+            runs += " with any message, so this finding also covers a new bug at that check";
+        }
+        if (finding.severity == Severity.ACCEPTED) {
+            return runs
+                    + (finding.endedRuns() == 0
+                            ? ""
+                            : "; " + finding.endedRuns() + " ended there and omitted any later checks");
+        } else if (results.findings.acceptance.entryFor(finding.id).isPresent() && !finding.first.followsFault()) {
+            runs += "; accepted only after faults, but now occurs without any";
+        }
+        return finding.severity == Severity.WARNING ? runs + "; " + finding.run.argument(runner) : runs;
+    }
+}

@@ -1,0 +1,151 @@
+package dev.ariadne.sim.engine.batch;
+
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.harness.OperationCounts;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.RecordedCounts;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.text.Quantities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Adds up what the runs of a batch exercised: their faults, operations and file systems. */
+final class Coverage {
+    private final Map<String, Long> faults = new TreeMap<>();
+
+    private final Set<String> fileSystems = new TreeSet<>();
+
+    /** Whether any run has reached each line that the test passed to {@link Sim#at}. */
+    private final Map<String, Boolean> scriptedLines = new TreeMap<>();
+
+    private OperationCounts operations = OperationCounts.NONE;
+    private boolean hasAbandonedOperation;
+    private boolean requiresFaults;
+    private boolean hasRequestedKinds;
+
+    private int denseRuns;
+    private int failedDenseRuns;
+    private long stalls;
+    private int passedDataRaceRuns;
+
+    /** Counts a run that has searched the thread schedules, and ignores any other run. */
+    void addSchedule(Branch branch, RunResult run) {
+        if (branch.isDense()) {
+            denseRuns++;
+            failedDenseRuns += run.failure() == null ? 0 : 1;
+            stalls += run instanceof Ended ended ? ended.stalls() : 0;
+        } else if (branch.searchesDataRaces() && run.hasPassed()) {
+            passedDataRaceRuns++;
+        }
+    }
+
+    List<String> scheduleLines() {
+        List<String> lines = new ArrayList<>();
+        if (denseRuns > 0) {
+            lines.add(
+                    "Dense runs: " + (denseRuns - failedDenseRuns) + " of " + Quantities.count(denseRuns, "further run")
+                            + " passed, with " + Quantities.count(stalls, "stall"));
+        }
+        if (passedDataRaceRuns > 0) {
+            lines.add("Thread switches at fields: " + Quantities.count(passedDataRaceRuns, "further run") + " passed");
+        }
+        return lines;
+    }
+
+    void add(Sim sim, boolean generatesFaults) {
+        Map<String, Long> generated = generatesFaults ? sim.faultCounts() : Map.of();
+        generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        hasRequestedKinds |= !generated.isEmpty();
+        if (generated.isEmpty()) { // the test may have listed its faults itself
+            sim.nemesis().effects().forEach((kind, effect) -> faults.merge(kind, effect.felt(), Long::sum));
+        }
+        operations = operations.plus(Simulator.of(sim).operationCounts());
+        Simulator.of(sim)
+                .scriptedLines()
+                .forEach((line, isReached) -> scriptedLines.merge(line, isReached, Boolean::logicalOr));
+        hasAbandonedOperation |= Simulator.of(sim).alarms().hasAbandonedOperation();
+        requiresFaults |= sim.requiresFaults();
+        if (sim.hasMachines()) {
+            fileSystems.add(sim.diskModel().label());
+        }
+    }
+
+    /** Returns whether the test depends on faults, but none had an effect in any seed. */
+    boolean lacksFaults() {
+        return requiresFaults && faults.values().stream().allMatch(count -> count == 0);
+    }
+
+    boolean hasRequestedKinds() {
+        return hasRequestedKinds;
+    }
+
+    List<String> unreachedLines() {
+        return scriptedLines.entrySet().stream()
+                .filter(line -> !line.getValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns whether clients attempted operations, and all of them failed. */
+    boolean lacksCompletedOperations() {
+        return (operations.failed() > 0 || hasAbandonedOperation) && operations.completed() == 0;
+    }
+
+    /** Returns the requested kinds of faults that had no effect in any seed. */
+    List<String> missingFaults() {
+        return faults.entrySet().stream()
+                .filter(kind -> kind.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns a phrase that names the file systems, or an empty string if no run had machines. */
+    String fileSystems() {
+        return fileSystems.isEmpty() ? "" : "file system " + String.join(" or ", fileSystems) + ", ";
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Injected faults: " + counts(faults));
+        if (!operations.equals(OperationCounts.NONE)) {
+            lines.add("Operations: " + describeOperations());
+        }
+        if (!missingFaults().isEmpty()) {
+            lines.add("Requested but never happened: " + String.join(", ", missingFaults()));
+        }
+        return lines;
+    }
+
+    /** An attempt may contain recorded operations, or be part of one, so the two kinds are never added up. */
+    private String describeOperations() {
+        RecordedCounts recorded = operations.recorded();
+        if (recorded.invoked() == 0) {
+            return counts(operations.byName("operations"));
+        }
+        Map<String, Long> others = operations.byName("attempts");
+        return String.format(
+                Locale.ROOT,
+                "%,d recorded operations (%,d succeeded, %,d failed, %,d indeterminate)%s",
+                recorded.invoked(),
+                recorded.succeeded(),
+                recorded.failed(),
+                recorded.indeterminate(),
+                others.isEmpty() ? "" : ", " + counts(others));
+    }
+
+    private static String counts(Map<String, Long> counts) {
+        String text = counts.entrySet().stream()
+                .filter(entry -> entry.getValue() > 0)
+                .map(entry -> String.format(Locale.ROOT, "%,d %s", entry.getValue(), entry.getKey()))
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? "none" : text;
+    }
+}

@@ -1,0 +1,431 @@
+package dev.ariadne.sim.engine.batch;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Longs;
+import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.finding.Finding;
+import dev.ariadne.sim.engine.finding.Occurrence;
+import dev.ariadne.sim.engine.report.Diagnosis;
+import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.run.ProgressLine;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.run.SavedPlans;
+import dev.ariadne.sim.engine.run.Search;
+import dev.ariadne.sim.engine.settings.Deadline;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.engine.settings.Seeds;
+import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.race.Race;
+import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Reseed;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Checks whether a change has fixed the failure of a plan. A wrong fix often only moves the bug, so a passing replay is followed by the plan's faults at
+ * {@linkplain Neighbours neighbouring steps}, by the plan with other random choices or repeated faults, by new seeds, and by the test's usual search.
+ */
+final class FixVerification {
+    /** The number of a plan's last lines that are moved. The same number of missed lines is moved too. */
+    private static final int LINES_MOVED = 3;
+
+    private static final int NEIGHBOURS_MAX = 40;
+    private static final int RESEEDS = 10;
+    private static final int REPEATING_RUNS = 40;
+
+    /** The new seeds begin here, so that they differ from those of the usual search. */
+    private static final long FIRST_NEW_SEED = 1_000_001;
+
+    private static final long SEEDS_MAX = 100_000;
+
+    private static final String NOT_VERIFIED = "The fix is not verified: ";
+
+    private static final String OUT_OF_TIME = "the time ran out before the bug could be ruled out. Raise or remove "
+            + SimOption.TIME + " and " + SimOption.CPU;
+
+    private final Runner runner;
+    private final Options options;
+    private final Plan named;
+
+    /** The smallest known plan for the finding of the plan that the user has named. */
+    private final Plan given;
+
+    private final Acceptance acceptance;
+    private final KeptPlans kept;
+    private final Deadline deadline;
+    private final SeedBatch batch;
+    private final RaceList races;
+    private final List<String> passed = new ArrayList<>();
+
+    /** The given plan, in which each missed line is replaced as soon as one of its neighbours has happened. */
+    private Plan plan;
+
+    FixVerification(Runner runner, Options options, Plan named, SeedBatch.Settings declared) {
+        this.runner = runner;
+        this.options = options;
+        this.named = named;
+        kept = new KeptPlans(runner);
+        races = new RaceList(runner);
+        given = kept.smallestLike(named, options);
+        plan = given;
+        acceptance = Acceptance.ofReplay(runner, options, given);
+        deadline = SearchTime.deadlineOf(options);
+        batch = new SeedBatch(
+                runner,
+                options,
+                new SeedBatch.Settings(
+                        declared.from(),
+                        Math.max(declared.seeds(), 2 * number(KeptPlans.RUNS_KNOB)),
+                        declared.regressions(),
+                        declared.sweep(),
+                        declared.guided(),
+                        declared.crashAtEveryDiskCall(),
+                        declared.reachAll()),
+                acceptance);
+    }
+
+    private long number(String knob) {
+        Long value =
+                Longs.tryParse(named.knobs().getOrDefault(knob, given.knobs().getOrDefault(knob, "")));
+        return value == null ? 0 : Longs.constrainToRange(value, 0, SEEDS_MAX);
+    }
+
+    /** @throws SimFailure if a run fails, or if the runs were too few to verify the fix */
+    void check() {
+        RunResult replay = runner.isolating(() -> {
+            runner.warmUp(given.seed(), given);
+            return run(given);
+        });
+        replay.abortIfSkipped();
+        Sim sim = requirePass(replay, "the plan still fails");
+        if (replay.failure() != null) {
+            throw unverified("an accepted bug ends the plan's run, and may hide this one: " + replay.headline());
+        } else if (FindingId.of(given).isEmpty()
+                && Occurrence.allOf(replay).stream().anyMatch(this::mayBeSameBug)) {
+            throw unverified("the plan shows an accepted bug, and does not say whether that is its own");
+        } else if (!named.equals(given)) {
+            requirePass(run(named), "the smallest plan passes, but the whole plan fails");
+        }
+        List<TimedFault> missed = SavedPlans.missedLines(given, sim);
+        plan = SavedPlans.withAbsoluteTimes(given, sim);
+        passed.add(
+                missed.isEmpty()
+                        ? "the plan"
+                        : "the plan, of which " + Quantities.count(missed.size(), "line") + " did not happen");
+        tryNeighbours(sim, missed);
+        RunResult renewed = missed.isEmpty() ? replay : run(plan);
+        Sim ofRenewed = requirePass(renewed, "the renewed plan fails");
+        List<TimedFault> lost = SavedPlans.missedLines(plan, ofRenewed);
+        List<TimedFault> faults = Switches.otherFaults(plan);
+        if (!faults.isEmpty() && lost.containsAll(faults)) {
+            throw unverified(
+                    "none of the plan's faults can happen any more. Check that the plan belongs to this test, and that the test still requests faults");
+        }
+        tryOtherChoices();
+        tryRepetitions(ofRenewed);
+        tryNewSeeds();
+        trySearch();
+        if (!batch.outcome().omissions.isEmpty()) {
+            requireTime();
+            throw unverified(
+                    "the search has not run " + batch.outcome().omissions.get(0));
+        }
+        passed.add("the test's usual search, whose summary is above");
+        requireNoRace();
+        printSuccess();
+
+        if (!lost.isEmpty()) {
+            System.out.println("The plan cannot be renewed, because the code has no place for this line: "
+                    + PlanText.write(lost.get(0).fault()));
+        } else if (!missed.isEmpty()) {
+            System.out.println(
+                    "Replace your copy of the plan with this one, which uses the nearest steps of the changed code: "
+                            + kept.write(plan.seed() + "-renewed", SavedPlans.of(renewed)));
+        }
+    }
+
+    private RunResult run(Plan replayed) {
+        RunResult run = acceptance.run(
+                runner, detecting(Branch.replaying(replayed)), () -> Trace.withCheckpoints(Fingerprint.EVERY));
+        races.add(run);
+        return run;
+    }
+
+    /** A run without knobs is a bare seed or a handwritten plan, and a knob would change how it is replayed. */
+    private static Branch detecting(Branch run) {
+        return run.given().knobs().isEmpty() ? run : run.withKnobs(RaceCheck.ON);
+    }
+
+    /** A remaining race can cause the failure through a stale read, which no run simulates. A harmful race may explain any failure that needs no fault. */
+    private void requireNoRace() {
+        races.addAll(batch.outcome().races);
+        Predicate<Race> isOnData = kept.isOnDataOf(named, options);
+        boolean mayBeRace =
+                Switches.otherFaults(given).isEmpty() || Branch.replaying(given).searchesDataRaces();
+        List<String> lines = races.describe(each -> isOnData.test(each.race()) || (mayBeRace && each.isHarmful()));
+        if (!lines.isEmpty()) {
+            lines.add(
+                    0,
+                    NOT_VERIFIED + "the runs pass, but a data race remains that can cause the failure on a real JVM.");
+            batch.reject(lines.get(0));
+            throw new SimFailure(lines, null);
+        }
+    }
+
+    private void trySearch() {
+        requireTime();
+        String ifFailed = "the plan passes, but the test's usual search fails";
+        List<Finding> all = batch.outcome().findings.all();
+        Finding found = Stream.concat(
+                        all.stream().filter(each -> each.severity != Severity.ACCEPTED && mayBeSameBug(each.first)),
+                        batch.failures().stream())
+                .findFirst()
+                .orElse(null);
+        if (found != null) {
+            SimFailure report = found.severity == Severity.FAILURE
+                    ? batch.diagnose(found)
+                    : new SimFailure(
+                            List.of(
+                                    found.first.summary(),
+                                    "Replay: " + found.run.command(runner).text()),
+                            null);
+            if (batch.failures().isEmpty()) {
+                batch.reject(verdict(ifFailed, found.first));
+            }
+            throw report.withLine(0, verdict(ifFailed, found.first))
+                    .followedBy(batch.summary().ending());
+        }
+        try {
+            batch.check();
+        } catch (SimFailure failure) {
+            throw failure.withLine(0, NOT_VERIFIED + ifFailed + ".");
+        }
+    }
+
+    /** A partial fix can change the evidence. If the plan names no finding, any failed run may show its bug. */
+    private boolean mayBeSameBug(Occurrence occurrence) {
+        return FindingId.of(given)
+                .map(id -> id.place().equals(occurrence.id().place()))
+                .orElse(occurrence.warning().isEmpty());
+    }
+
+    private String verdict(String ifFailed, Occurrence occurrence) {
+        FindingId id = FindingId.of(given).orElse(null);
+        String start = NOT_VERIFIED + ifFailed + ".";
+        if (id == null) {
+            return start;
+        } else if (id.equals(occurrence.id()) || id.equals(occurrence.id().withAnyEvidence())) {
+            return start + "\nThis is the same finding, " + id + ".";
+        }
+        return start + "\nThis is another finding, " + occurrence.id() + " instead of " + id
+                + (mayBeSameBug(occurrence) ? ", which fails the same check with other evidence" : "")
+                + ". Fix or accept it, and then verify again.";
+    }
+
+    /** Returns the occurrence in a run that prevents the verification. */
+    private Optional<Occurrence> obstacleIn(RunResult run) {
+        return Occurrence.allOf(run).stream()
+                .filter(each -> !acceptance.accepts(each) && (each.warning().isEmpty() || mayBeSameBug(each)))
+                .min(Comparator.comparing(each -> !mayBeSameBug(each)));
+    }
+
+    private void printSuccess() {
+        System.out.println(runner.folder.test() + ": the fix is verified. These runs passed:");
+        passed.forEach(line -> System.out.println("  " + line));
+        if (batch.outcome().isExploring || batch.outcome().sweepObstacle != null) {
+            System.out.println("warning: The sweep has not tried all its faults on the changed code. Raise "
+                    + SimOption.SEEDS + " until it is complete.");
+        }
+    }
+
+    private void tryNeighbours(Sim replay, List<TimedFault> missed) {
+        List<TimedFault> lines = Stream.concat(
+                        missed.stream().limit(LINES_MOVED),
+                        Lists.reverse(plan.faults()).stream()
+                                .filter(line -> SavedPlans.hasHappened(line, replay))
+                                .limit(LINES_MOVED))
+                .toList();
+        int runs = 0;
+        for (TimedFault line : lines) {
+            long time = replay.nemesis().history().begun().stream()
+                    .filter(begun -> begun.line().equals(line))
+                    .mapToLong(FaultHistory.Begun::time)
+                    .findFirst()
+                    .orElse(line.at());
+            List<TimedFault> tried = move(line, time);
+            runs += tried.size();
+            if (missed.contains(line) && !tried.isEmpty()) {
+                plan = replacing(line, List.of(tried.get(0)));
+            }
+        }
+        if (runs > 0) {
+            passed.add(Quantities.count(runs, "run") + " with a fault or thread switch at a neighbouring step");
+        }
+    }
+
+    /** Runs the plan with each neighbour in the place of a line, and returns the neighbours that have happened. */
+    private List<TimedFault> move(TimedFault line, long time) {
+        requireTime();
+        // A switch stays in the plan, because some sites exist only in a run whose plan names such a site.
+        Plan others = Switches.isSwitch(line) ? plan : replacing(line, List.of());
+        Sim survey = requirePass(
+                acceptance.run(runner, Branch.replaying(others), () -> new Trace().withSteps()),
+                "the test fails with fewer faults than the plan has");
+        List<TimedFault> neighbours =
+                Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList();
+        List<TimedFault> happened = new ArrayList<>();
+        Iterator<TimedFault> inOrder = neighbours.iterator();
+        runAll(
+                "2 of 6 (neighbouring steps)",
+                Lists.transform(neighbours, other -> Branch.replaying(replacing(line, List.of(other)))),
+                "the plan passes, but the same " + (Switches.isSwitch(line) ? "thread switch" : "fault")
+                        + " at a neighbouring step fails",
+                run -> {
+                    TimedFault neighbour = inOrder.next();
+                    if (SavedPlans.hasHappened(neighbour, run)) {
+                        happened.add(neighbour);
+                    }
+                });
+        return happened;
+    }
+
+    private Plan replacing(TimedFault line, List<TimedFault> replacement) {
+        List<TimedFault> lines = new ArrayList<>(plan.faults());
+        lines.remove(line);
+        lines.addAll(replacement);
+        return plan.withSortedFaults(lines);
+    }
+
+    /** The choices change at the first fault, so that the fault still finds the same state. */
+    private void tryOtherChoices() {
+        long from = Switches.otherFaults(plan).stream()
+                        .mapToLong(TimedFault::at)
+                        .findFirst()
+                        .orElse(0)
+                + 1;
+        Plan random = Scheduling.of(plan.knobs()) == Scheduling.PLANNED
+                ? plan.withKnob(Scheduling.KNOB, Scheduling.RANDOM.label())
+                : plan;
+        List<Branch> runs = new ArrayList<>();
+        for (int salt = 1; salt <= RESEEDS; salt++) {
+            runs.add(Branch.replaying(random.withReseeds(Stream.concat(
+                            plan.reseeds().stream().filter(earlier -> earlier.at() < from),
+                            Stream.of(new Reseed(from, salt)))
+                    .toList())));
+        }
+        runAll(
+                "3 of 6 (other delays)",
+                runs,
+                "the plan passes, but fails with other delays and thread switches",
+                run -> {});
+        passed.add(RESEEDS + " runs of the plan with other delays and thread switches");
+    }
+
+    private void tryRepetitions(Sim replay) {
+        Draws draws = Draws.of(plan.seed(), "verify");
+        List<Branch> runs = new ArrayList<>();
+        for (int i = 0; i < REPEATING_RUNS; i++) {
+            List<TimedFault> copies = Neighbours.repetitions(replay.nemesis().history(), draws);
+            if (!copies.isEmpty()) {
+                runs.add(Branch.replaying(plan.withSortedFaults(
+                        Stream.concat(plan.faults().stream(), copies.stream()).toList())));
+            }
+        }
+        if (!runs.isEmpty()) {
+            runAll(
+                    "4 of 6 (repeated faults)",
+                    runs,
+                    "the plan passes, but fails if its faults are repeated",
+                    run -> {});
+            passed.add(Quantities.count(runs.size(), "run") + " with repeated faults");
+        }
+    }
+
+    private void tryNewSeeds() {
+        long count = number(KeptPlans.SEEDS_KNOB);
+        if (count > 0) {
+            runAll(
+                    "5 of 6 (new seeds)",
+                    Lists.transform(Seeds.range(FIRST_NEW_SEED, count), Branch::ofSeed),
+                    "the plan passes, but a new seed fails",
+                    run -> {});
+            passed.add(Quantities.count(count, "new random seed"));
+        }
+    }
+
+    private void runAll(String part, List<Branch> runs, String ifFailed, Consumer<Sim> onPass) {
+        requireTime();
+        List<RunResult> failed = new ArrayList<>();
+        ProgressLine progress = runner.progress(runs.size());
+        progress.namePart("verification, part " + part);
+        Search.of(runner, Lists.transform(runs, FixVerification::detecting), run -> {
+                    races.add(run);
+                    if (obstacleIn(run).isEmpty()) {
+                        onPass.accept(run.asEnded().sim());
+                        progress.done(0);
+                    } else {
+                        failed.add(run);
+                    }
+                    return failed.isEmpty();
+                })
+                .revising(acceptance::revise)
+                .startingWhile(() -> !deadline.hasPassed())
+                .run(options.threads(), Trace::new);
+        progress.clear();
+        failed.forEach(run -> requirePass(run, ifFailed));
+        requireTime();
+    }
+
+    private Sim requirePass(RunResult run, String ifFailed) {
+        Occurrence obstacle = obstacleIn(run).orElse(null);
+        if (obstacle == null) {
+            return run.asEnded().sim();
+        } else if (obstacle.passed() != null) {
+            throw new SimFailure(
+                    List.of(verdict(ifFailed, obstacle), obstacle.summary(), "Replay: " + runner.command(run, null)),
+                    null);
+        }
+        System.out.println(FailureReport.notice(run, runner.folder.test()));
+        Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)
+                .inBatch(acceptance.entries(), deadline)
+                .until(deadline)
+                .ofBatch(run);
+        throw FailureReport.publish(
+                        kept.addTo(diagnosis, number(KeptPlans.SEEDS_KNOB), number(KeptPlans.RUNS_KNOB)), runner)
+                .withLine(0, verdict(ifFailed, obstacle));
+    }
+
+    private void requireTime() {
+        if (deadline.hasPassed()) {
+            throw unverified(OUT_OF_TIME);
+        }
+    }
+
+    private SimFailure unverified(String reason) {
+        List<String> lines = new ArrayList<>(List.of(NOT_VERIFIED + reason + ".", "These runs passed:"));
+        passed.forEach(line -> lines.add("  " + line));
+        return new SimFailure(lines, null);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.ariadne.sim.engine.batch;
+
+import com.google.common.collect.Maps;
+import com.google.common.hash.Funnels;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import dev.ariadne.sim.agent.SharedClasses;
+import dev.ariadne.sim.agent.install.Agent;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.search.SweepProgress;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.loading.ClassPath;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.option.SimOption;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Declares to a {@link SweepProgress} everything on which a test's results depend. The checksums ignore the locations and times of files, so a fresh
+ * build of the same code on another computer has the same version.
+ */
+final class ProgramVersion {
+    private static final List<SimOption> OPTIONS = List.of(
+            SimOption.STRICT,
+            SimOption.HOLD_MILLIS,
+            SimOption.FIELDS,
+            SimOption.DATA_RACES,
+            SimOption.LAG,
+            SimOption.WAKE_UPS,
+            SimOption.NATIVE,
+            SimOption.POSTGRES,
+            SimOption.REDIS,
+            SimOption.LINUX_PATH);
+
+    /** Matches the properties and variables that describe the computer or the job, and not the test. */
+    private static final Pattern OF_JOB = Pattern.compile(
+            "(java|jdk|sun|os|user|sim|surefire|org\\.gradle)\\..*|SIM_.*|basedir|HOME|HOSTNAME|PATH|PID|PWD|TMPDIR|USER|_");
+
+    private final SweepProgress progress;
+    private final Path output;
+    private final Map<Path, String> checksums = new LinkedHashMap<>();
+
+    /** The values of the system properties and environment variables, by their names as they appear in a constant pool. */
+    private final Map<String, String> settings = new TreeMap<>();
+
+    ProgramVersion(SweepProgress progress, Runner runner, Options options) {
+        this.progress = progress;
+        output = runner.folder.folder().toAbsolutePath().resolve("..").normalize();
+        System.getenv().forEach(this::addSetting);
+        System.getProperties().stringPropertyNames().forEach(name -> addSetting(name, System.getProperty(name, "")));
+        Class<?> test = runner.testClass().orElse(runner.getClass());
+        Hasher all = Hashing.murmur3_128().newHasher();
+        all.putUnencodedChars(runner.batchName() + " " + Runtime.version()).putBoolean(test.desiredAssertionStatus());
+        OPTIONS.forEach(option -> all.putUnencodedChars(options.get(option).toString()));
+        // ClassPath needs the agent, without which no test has machines or a sweep.
+        for (Path entry : Agent.tryInstall() ? ClassPath.visibleEntries(test.getClassLoader()) : List.<Path>of()) {
+            all.putUnencodedChars(checksums.computeIfAbsent(entry, this::checksumOf));
+        }
+        progress.dependsOn(all.hash().toString());
+    }
+
+    private void addSetting(String name, String value) {
+        if (!OF_JOB.matcher(name).matches()) {
+            settings.merge("\1\0" + (char) name.length() + name, value, String::concat);
+        }
+    }
+
+    /** Adds the programs that a run has started from files outside the test's class path. */
+    void add(Branch branch, RunResult run) {
+        for (Path file : run instanceof Ended ended
+                ? Simulator.of(ended.sim()).inventory().files()
+                : Set.<Path>of()) {
+            if (!checksums.containsKey(file)) {
+                progress.dependsOn(checksums.computeIfAbsent(file, this::checksumOf));
+            }
+        }
+        if (branch instanceof Branch.Swept swept
+                && swept.script().size() == 0
+                && Branch.SWEEP_KNOBS.containsAll(branch.given().knobs().keySet())) {
+            progress.calmRunEnded(
+                    run.seed() + String.join("", branch.given().knobs().keySet()),
+                    run.trace().hashText());
+        }
+    }
+
+    private String checksumOf(Path entry) {
+        Hasher hasher = Hashing.murmur3_128().newHasher();
+        try {
+            if (Files.isDirectory(entry)) {
+                addFolder(entry, hasher);
+            } else if (Files.exists(entry)) {
+                addFile(entry, hasher);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            System.err.println("warning: cannot read " + entry + ", so the results of earlier jobs do not count: " + e);
+            hasher.putLong(System.nanoTime());
+        }
+        return hasher.hash().toString();
+    }
+
+    /** A setting counts if a class names it. Most other settings differ from job to job. */
+    private void addFolder(Path folder, Hasher hasher) throws IOException {
+        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                String name = folder.relativize(file).toString();
+                if (name.endsWith(ProgressFile.SUFFIX) || (output.startsWith(folder) && file.startsWith(output))) {
+                    continue;
+                }
+                hasher.putUnencodedChars(name);
+                Files.copy(file, Funnels.asOutputStream(hasher));
+                if (name.endsWith(".class") && !SharedClasses.contains(name)) {
+                    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                    hasher.putUnencodedChars(
+                            Maps.filterKeys(settings, text::contains).toString());
+                }
+            }
+        }
+    }
+
+    private static void addFile(Path file, Hasher hasher) throws IOException {
+        try (ZipFile jar = new ZipFile(file.toFile())) {
+            jar.stream()
+                    .filter(entry -> !entry.getName()
+                            .startsWith("META-INF/maven/")) // these files can contain the time of the build
+                    .sorted(Comparator.comparing(ZipEntry::getName))
+                    .forEachOrdered(
+                            entry -> hasher.putUnencodedChars(entry.getName()).putLong(entry.getCrc()));
+        } catch (ZipException notAJar) {
+            Files.copy(file, Funnels.asOutputStream(hasher));
+        }
+    }
+}

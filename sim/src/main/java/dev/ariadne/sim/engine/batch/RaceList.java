@@ -1,0 +1,108 @@
+package dev.ariadne.sim.engine.batch;
+
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.engine.cause.Section;
+import dev.ariadne.sim.engine.finding.RunId;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.text.Quantities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Collects the data races of several runs, one for each field. */
+final class RaceList {
+    private static final int NAMED_MAX = 3;
+
+    private final Runner runner;
+    private final Map<String, Entry> entries = new TreeMap<>();
+    private int checkedRuns;
+    private int incompleteRuns;
+
+    private record Entry(RaceCheck.Listed listed, RunId run) {}
+
+    RaceList(Runner runner) {
+        this.runner = runner;
+    }
+
+    /** Returns the races of one run, with their stacks. */
+    static List<String> linesOf(Sim sim) {
+        return Simulator.of(sim).races().races().stream()
+                .flatMap(each -> each.race().lines().stream())
+                .toList();
+    }
+
+    /** Returns both stacks if a race has failed the run. */
+    static Optional<Section> stacksOfFailure(RunResult.Ended failed) {
+        String evidence = Evidence.of(Objects.requireNonNull(failed.failure()).where());
+        return Simulator.of(failed.sim()).races().races().stream()
+                .map(RaceCheck.Listed::race)
+                .filter(race -> race.subject().equals(evidence))
+                .findFirst()
+                .map(race -> new Section(Section.Kind.REMARK, "The two accesses:", race.stacks()));
+    }
+
+    void add(RunResult run) {
+        if (run instanceof RunResult.Ended ended) {
+            RaceCheck check = Simulator.of(ended.sim()).races();
+            checkedRuns += check.hasDetector() ? 1 : 0;
+            incompleteRuns += check.hasStoppedEarly() ? 1 : 0;
+            check.races().forEach(race -> add(new Entry(race, RunId.of(run))));
+        }
+    }
+
+    void addAll(RaceList other) {
+        other.entries.values().forEach(this::add);
+    }
+
+    private void add(Entry entry) {
+        entries.merge(
+                entry.listed.race().subject(),
+                entry,
+                (known, other) -> known.listed.orBetter(other.listed).equals(known.listed) ? known : other);
+    }
+
+    /** Returns the line for the console, if there is a race. */
+    Optional<String> summary() {
+        String names = entries.keySet().stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
+        String more = entries.size() > NAMED_MAX ? " and " + (entries.size() - NAMED_MAX) + " more" : "";
+        return entries.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Data races: " + names + more + "; see " + runner.folder.pathOf(SeedBatch.SUMMARY_FILE));
+    }
+
+    List<String> report() {
+        List<String> lines = describe(any -> true);
+        if (checkedRuns > 0) {
+            lines.add(
+                    0,
+                    "Race detector: " + Quantities.count(entries.size(), "race") + " in "
+                            + Quantities.count(checkedRuns, "sampled run")
+                            + (incompleteRuns == 0
+                                    ? ""
+                                    : ", of which " + incompleteRuns + " reached the limit on accesses")
+                            + "; stale reads are not simulated");
+        }
+        return lines;
+    }
+
+    /** Returns the stacks and the replay command of each selected race. */
+    List<String> describe(Predicate<RaceCheck.Listed> isSelected) {
+        List<String> lines = new ArrayList<>();
+        for (Entry entry : entries.values()) {
+            if (isSelected.test(entry.listed)) {
+                lines.addAll(entry.listed.race().lines());
+                lines.add("  Replay: " + entry.run.command(runner).text());
+            }
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,364 @@
+package dev.ariadne.sim.engine.batch;
+
+import com.google.common.collect.Iterables;
+import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.finding.Finding;
+import dev.ariadne.sim.engine.report.CoveragePage;
+import dev.ariadne.sim.engine.report.Diagnosis;
+import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.FirstRun;
+import dev.ariadne.sim.engine.report.Nondeterminism;
+import dev.ariadne.sim.engine.report.ProjectSources;
+import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.report.TracedRun;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.RunResult.Hung;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.run.Statistics;
+import dev.ariadne.sim.engine.search.FailureRate;
+import dev.ariadne.sim.engine.search.SweepProgress;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Quantities;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the seeds of a test or scenario as the {@link Options} request, saves the results, and explains the failures. */
+public final class SeedBatch {
+    static final String SUMMARY_FILE = "report.txt";
+    private static final String COVERAGE_PAGE = "coverage.html";
+
+    final Runner runner;
+    final Options options;
+
+    final SearchTime time;
+    final BatchReports reports;
+    final Settings settings;
+    final Acceptance acceptance;
+    final @Nullable ProgressFile progressFile;
+    final List<String> savedProgress;
+    final boolean isCrashTest;
+    private final Shard shard;
+    private final boolean printsStatistics;
+
+    private final @Nullable Path hashFile;
+    private final @Nullable Path resultFolder;
+
+    final SeedSelection selection;
+    private final List<Long> seeds;
+
+    /** The descriptions of the failures, if the batch saves its result. */
+    private final List<String> descriptions = new ArrayList<>();
+
+    private @Nullable BatchResults outcome;
+    private @Nullable ResultsFile resultsFile;
+    private boolean isStarted;
+
+    /** The settings that the test declares, which options can replace. The annotation {@code SimTest} describes them. */
+    public record Settings(
+            long from,
+            long seeds,
+            List<Long> regressions,
+            boolean sweep,
+            boolean guided,
+            boolean crashAtEveryDiskCall,
+            boolean reachAll) {
+        public Settings(long from, long seeds) {
+            this(from, seeds, List.of(), false, false, false, false);
+        }
+    }
+
+    public SeedBatch(Runner runner, Options options, Settings settings) {
+        this(runner, options, settings, Acceptance.ofSearch(runner, options));
+    }
+
+    SeedBatch(Runner runner, Options options, Settings settings, Acceptance acceptance) {
+        this.settings = settings;
+        this.acceptance = acceptance;
+        this.runner = runner;
+        this.options = options;
+
+        String test = runner.folder.test();
+
+        time = new SearchTime(options);
+        reports = new BatchReports(runner, options, time.deadline);
+        shard = options.shard();
+        isCrashTest = Sources.isCrashTest(settings, options, test);
+        printsStatistics = options.isOn(SimOption.STATS, false);
+
+        hashFile = options.hashFile(test);
+        resultFolder = options.path(SimOption.RESULTS);
+        progressFile = ProgressFile.of(options, test);
+        savedProgress = progressFile == null ? List.of() : progressFile.read();
+        selection = SeedSelection.of(settings, options, test, new SweepProgress(savedProgress));
+        seeds = selection.seeds();
+    }
+
+    private int regressions() {
+        return selection.regressions().size();
+    }
+
+    /** Returns the batch as a part of a test, followed by a part for each failure except the first. */
+    Stream<TestParts.Part> parts() {
+        String name = (shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ")
+                + (seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds")
+                + (regressions() == 0 ? "" : ", " + regressions() + " of them regressions");
+        // flatMap is lazy, so the caller requests the further failures only after it has run the batch's own part.
+        return Stream.of(true, false)
+                .flatMap(first -> first ? Stream.of(new TestParts.Part(name, this::check)) : furtherFailures());
+    }
+
+    private synchronized Stream<TestParts.Part> furtherFailures() {
+        if (outcome == null && isStarted) {
+            return Stream.empty(); // the batch was interrupted or rejected
+        }
+        return failures().stream().skip(1).map(finding -> {
+            RunResult run = finding.failedRun();
+            return new TestParts.Part("seed " + run.seed() + ": " + run.headline(), () -> {
+                throw forConsole(finding);
+            });
+        });
+    }
+
+    /** Returns the findings that fail the test, the most serious first. Runs the batch first if it has not run. */
+    public List<Finding> failures() {
+        return outcome().failures();
+    }
+
+    /** Returns the totals of the runs, or nothing if the batch has not run. */
+    synchronized Optional<Statistics> statistics() {
+        return Optional.ofNullable(outcome).map(BatchResults::statistics);
+    }
+
+    /** Returns the path of the page that shows the coverage, if the batch has recorded any. */
+    public Optional<String> coveragePage() {
+        return Optional.of(COVERAGE_PAGE)
+                .filter(any ->
+                        outcome().codeCoverage != null || !outcome().effects.isEmpty())
+                .map(runner.folder::pathOf);
+    }
+
+    synchronized BatchResults outcome() {
+        return outcome == null ? run(this::announce) : outcome;
+    }
+
+    /** Prints each new failure and writes its logs at once, because the search continues and the report takes many more runs. */
+    private void announce(RunResult run, Finding finding) {
+        if (finding.runs() == 1) {
+            System.out.println(FailureReport.notice(run, runner.folder.test()));
+            Optional<String> logs = run instanceof Ended ended
+                    ? TracedRun.saveLogs(ended, runner.folder, Diagnoser.stemOf(run))
+                    : Optional.empty();
+            System.out.println(logs.map(files -> "  Its logs: " + files).orElse("") + "  To replay it now: "
+                    + runner.command(run, null));
+        }
+    }
+
+    /** Runs the batch. The listener receives each failed run, and its finding. */
+    public synchronized BatchResults run(BiConsumer<RunResult, Finding> onFailure) {
+        isStarted = true;
+        BatchResults results = runner.isolating(() -> search(onFailure));
+        outcome = results;
+        long added = results.findings.saveAccepted();
+        if (added > 0) {
+            results.remarks.add("Added " + Quantities.count(added, "finding") + " to " + AcceptedFile.NAME);
+        }
+        if (hashFile != null) {
+            OutputFolder.write(
+                    hashFile, results.hashes.stream().map(line -> line + "\n").collect(Collectors.joining()));
+        }
+        save(results);
+        Path copy = resultFolder == null ? null : resultFolder.resolve(id().stem(shard) + ".json");
+        resultsFile = new ResultsFile(
+                runner,
+                new ResultsFile.Selection(selection.from(), selection.count(), shard, seeds.size()),
+                results,
+                copy);
+        resultsFile.write();
+        if (results.codeCoverage != null) {
+            runner.folder.write(
+                    COVERAGE_PAGE,
+                    CoveragePage.html(
+                            runner.folder.test(),
+                            results.codeCoverage,
+                            results.progressLines(),
+                            results.tolerated.lines(),
+                            results.effects,
+                            ProjectSources.ofCurrentModule()));
+        } else if (!results.effects.isEmpty()) {
+            runner.folder.write(COVERAGE_PAGE, CoveragePage.html(runner.folder.test(), results.effects));
+        }
+        return results;
+    }
+
+    private BatchResults search(BiConsumer<RunResult, Finding> onFailure) {
+        descriptions.clear();
+        BiConsumer<RunResult, Finding> listener = onFailure.andThen((failed, finding) -> {
+            if (resultFolder != null) {
+                descriptions.add(runner.describe(failed, resultFolder));
+            }
+        });
+        return new BatchSearch(this, listener).run();
+    }
+
+    private ShardResult.BatchId id() {
+        return new ShardResult.BatchId(
+                runner.commit(), runner.batchName(), selection.from(), selection.count(), shard.count());
+    }
+
+    private void save(BatchResults results) {
+        if (resultFolder != null) {
+
+            Statistics totals = results.statistics();
+            String hash = ShardResult.combine(results.hashes);
+            new ShardResult(id(), shard, totals.runs(), hash, results.seconds, descriptions, totals.lines())
+                    .write(resultFolder);
+        }
+    }
+
+    /**
+     * Runs the batch, and prints its summary if it passes.
+     *
+     * @throws SimFailure with the most serious finding, or if the test is not deterministic or has exercised too little
+     */
+    public void check() {
+        BatchResults results = outcome();
+        if (seeds.isEmpty()) {
+            throw new NoSeedsException("shard " + shard + ", there are more shards than seeds");
+        }
+        results.abortIfSkipped();
+        List<String> appendix =
+                new ArrayList<>(printsStatistics ? results.statistics().tables() : List.of());
+        try {
+            if (failures().isEmpty()) {
+                checkDeterminism().forEach(line -> appendix.add("  " + line));
+                checkGaps();
+            }
+        } catch (SimFailure failure) {
+            descriptions.add("FAILED " + failure.getMessage());
+            results.statistics().add(Statistics.RUNS, 0, 1);
+            save(results);
+            reject(String.valueOf(failure.getMessage()));
+            throw failure;
+        } finally {
+            runner.folder.write(
+                    SUMMARY_FILE, String.join("\n", Iterables.concat(summary().whole(), appendix)) + "\n");
+        }
+        if (failures().isEmpty() || printsStatistics) {
+            List<String> lines =
+                    printsStatistics ? summary().whole() : summary().ofPassedTest();
+            System.out.println(String.join(System.lineSeparator(), Iterables.concat(lines, appendix)));
+        }
+        if (!failures().isEmpty()) {
+            throw forConsole(failures().get(0));
+        }
+    }
+
+    BatchSummary summary() {
+        return new BatchSummary(runner, outcome(), coveragePage());
+    }
+
+    /** Returns a warning if only the warm-up run differs from its repetitions. */
+    private List<String> checkDeterminism() {
+        RunResult first = outcome().first;
+        RunResult again = outcome().repetition;
+        RunResult warmUp = outcome().warmUp;
+        if (first == null || again == null) {
+            return List.of();
+        } else if (!first.equals(warmUp) || (runner.isStrict() && differAfterCostlyBoot(first, again))) {
+            Nondeterminism.check(runner, first, again);
+            return warmUp instanceof Hung ? FirstRun.check(runner, warmUp, again) : List.of();
+        } else if (!first.isSameRun(again)) {
+            Nondeterminism.check(runner, again, runner.run(again.seed(), again.given()));
+        }
+        return FirstRun.check(runner, first, again);
+    }
+
+    /** Only the boot of a costly test counts as its warm-up, so a strict test does not tolerate a later difference. */
+    private static boolean differAfterCostlyBoot(RunResult first, RunResult again) {
+        OptionalLong boot = bootHashOf(first);
+        return first.isCostly() && !first.isSameRun(again) && boot.isPresent() && boot.equals(bootHashOf(again));
+    }
+
+    private static OptionalLong bootHashOf(RunResult run) {
+        return run instanceof Ended ended ? Simulator.of(ended.sim()).bootHash() : OptionalLong.empty();
+    }
+
+    private void checkGaps() {
+        String gap = outcome().gap(selection.mustReachAll());
+        if (gap != null) {
+            List<String> summary = summary().whole();
+            summary.set(0, gap);
+            throw new SimFailure(summary, null);
+        }
+    }
+
+    /** Returns the whole report of the most serious finding, and an excerpt for any other. The last one ends with the list of all findings. */
+    private SimFailure forConsole(Finding finding) {
+        Diagnosis diagnosis = examine(finding);
+        SimFailure whole = publish(finding, diagnosis);
+        SimFailure shown = failures().indexOf(finding) == 0 ? whole : FailureReport.excerpt(diagnosis, runner.folder);
+        return finding.equals(Iterables.getLast(failures()))
+                ? shown.followedBy(summary().ending())
+                : shown;
+    }
+
+    /** Shrinks and explains the first run of a finding, and writes its files. */
+    public SimFailure diagnose(Finding finding) {
+        return publish(finding, examine(finding));
+    }
+
+    private Diagnosis examine(Finding finding) {
+        int others = failures().size() - 1;
+        long left = isCrashTest ? 0 : seeds.size() - outcome().seedsRun;
+        String remarks = (others == 0 ? "" : "; " + Quantities.count(others, "other failure") + " reported separately")
+                + (left > 0 ? "; " + left + " not run" : "");
+        int undiagnosed = failures().size() - failures().indexOf(finding);
+        Diagnosis diagnosis = reports.complete(
+                        finding,
+                        outcome().findings.otherThan(finding),
+                        time.deadline.share(Math.max(1, 100 / undiagnosed)))
+                .withField("Seeds", outcome().frequency(finding, remarks));
+        if (!options.isCommandLine()) {
+            long confirming = outcome()
+                    .rateOf(finding)
+                    .map(FailureRate::seedsToConfirmFix)
+                    .orElse(0L);
+            diagnosis = new KeptPlans(runner).addTo(diagnosis, confirming, outcome().seedsRun);
+        }
+        return diagnosis;
+    }
+
+    private SimFailure publish(Finding finding, Diagnosis diagnosis) {
+        SimFailure failure = FailureReport.publish(diagnosis, runner);
+        Objects.requireNonNull(resultsFile).add(finding, diagnosis, failure);
+        return failure;
+    }
+
+    /** Records in the JSON results that a batch which has run fails as a whole, for example because it has exercised too little. */
+    public void reject(String reason) {
+        Objects.requireNonNull(resultsFile).reject(reason);
+    }
+
+    /** Signals that a shard has no seeds, so that a test framework skips the test. */
+    public static final class NoSeedsException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NoSeedsException(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+}

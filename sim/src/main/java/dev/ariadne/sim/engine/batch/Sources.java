@@ -1,0 +1,166 @@
+package dev.ariadne.sim.engine.batch;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import dev.ariadne.sim.engine.finding.Findings;
+import dev.ariadne.sim.engine.run.Plans;
+import dev.ariadne.sim.engine.search.Sweep;
+import dev.ariadne.sim.engine.search.SweepProgress;
+import dev.ariadne.sim.engine.search.source.Corpus;
+import dev.ariadne.sim.engine.search.source.DiskCallCrashes;
+import dev.ariadne.sim.engine.search.source.GuidedSearch;
+import dev.ariadne.sim.engine.search.source.RaceRuns;
+import dev.ariadne.sim.engine.search.source.RandomFaults;
+import dev.ariadne.sim.engine.search.source.SavedFindings;
+import dev.ariadne.sim.engine.search.source.Scheduler;
+import dev.ariadne.sim.engine.search.source.SeedSupply;
+import dev.ariadne.sim.engine.search.source.SweepRuns;
+import dev.ariadne.sim.engine.search.source.ThreadSchedules;
+import dev.ariadne.sim.engine.search.source.VariedRuns;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the sources of a batch's runs from the test's settings and the options. */
+final class Sources {
+    /** A smaller batch has only random seeds. */
+    private static final int SWEEP_SEEDS_MIN = 8;
+
+    final Scheduler scheduler;
+    final SavedFindings saved;
+    final SweepRuns sweep;
+    final ThreadSchedules threads;
+    final RaceRuns races;
+    final VariedRuns varied;
+
+    /** The reason why the batch has neither a sweep nor dense runs, or null if it has them. */
+    final @Nullable String sweepObstacle;
+
+    private final @Nullable GuidedSearch guided;
+    private final @Nullable DiskCallCrashes crashes;
+    private final boolean detectsRaces;
+    private final Multiset<Class<?>> runsOfKind = HashMultiset.create();
+
+    Sources(SeedBatch batch, SweepProgress resumed, Findings findings) {
+        Options options = batch.options;
+        detectsRaces = batch.runner.testClass().isPresent();
+        SeedSelection selection = batch.selection;
+        SeedSupply seeds = new SeedSupply(selection.seeds());
+        crashes = batch.isCrashTest
+                ? new DiskCallCrashes(
+                        options.name(SimOption.CRASH_AT_EVERY_DISK_CALL), seeds, batch.acceptance::acceptsFailureOf)
+                : null;
+        guided = crashes == null && options.isGuided(batch.settings.guided())
+                ? new GuidedSearch(seeds, Corpus.of(options, batch.runner.folder.test()))
+                : null;
+        sweepObstacle = crashes == null ? sweepObstacle(batch) : "the crash test replaces it";
+        boolean sweeps = sweepObstacle == null;
+
+        Plans plans = batch.runner.plans();
+        boolean isDense = sweeps && plans.support(SimOption.DENSE) && options.isOn(SimOption.DENSE, true);
+        boolean addsDataRaces = plans.support(SimOption.DATA_RACES)
+                && options.get(SimOption.DATA_RACES).isEmpty();
+        threads = new ThreadSchedules(seeds, selection.count(), isDense, addsDataRaces);
+        races = new RaceRuns(seeds);
+        boolean varies = plans.support(SimOption.VARY)
+                && options.isOn(SimOption.VARY, true)
+                && crashes == null
+                && !isList(options);
+        varied = new VariedRuns(seeds, selection.count(), varies, sweeps && batch.runner.isStrict());
+        saved = new SavedFindings(
+                resumed.findings(),
+                run -> (isDense || !run.isDense())
+                        && (options.isOn(SimOption.VARY, true) || !run.isVaried())
+                        && (!run.searchesDataRaces() || options.isOn(SimOption.DATA_RACES, true)));
+        Shard shard = options.shard();
+        // A series of short jobs would otherwise run the leading seeds and nothing else.
+        boolean sweepsEarly = batch.time.isLimited && resumed.isResumed();
+        sweep = new SweepRuns(
+                seeds,
+                new Sweep(selection.from(), shard.index() - 1, shard.count(), resumed),
+                batch.acceptance::acceptsFailureOf,
+                sweepsEarly);
+
+        List<Scheduler.Source> all = new ArrayList<>(List.of(saved));
+        if (batch.runner.isUsersTest()) {
+            all.add(races);
+        }
+        if (crashes != null) {
+            all.add(crashes);
+        } else {
+            int leading = sweepsEarly ? 1 : RandomFaults.LEADING;
+            all.add(new RandomFaults(seeds, selection.regressions().size(), sweeps ? leading : 0));
+            all.addAll(sweeps ? List.of(sweep, threads, varied) : List.of(threads, varied));
+            Optional.ofNullable(guided).ifPresent(all::add);
+        }
+        scheduler = new Scheduler(
+                all,
+                (run, isFirst) ->
+                        findings.continuePastKnown(isFirst ? run : sample(varied.vary(run)), isFirst || !sweeps));
+    }
+
+    /** Gives some runs of the sweep and some runs without faults the detector of data races. The runner samples the random seeds. */
+    private Branch sample(Branch run) {
+        boolean isDue = runsOfKind.add(run.getClass(), 1) % RaceCheck.ONE_IN == 0 || run.searchesDataRaces();
+        return detectsRaces && isDue && (run instanceof Branch.Swept || run instanceof Branch.Calm)
+                ? run.withKnobs(RaceCheck.ON)
+                : run;
+    }
+
+    static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {
+        boolean crashes = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());
+        // A build may turn guidance on for all tests, including those that declare a crash test.
+        if (crashes && options.isGuided(settings.guided()) && (settings.guided() || !settings.crashAtEveryDiskCall())) {
+            throw new BadSettingException(test + ": " + options.name(SimOption.CRASH_AT_EVERY_DISK_CALL) + " excludes "
+                    + options.name(SimOption.GUIDED) + " and " + options.name(SimOption.CORPUS) + "; remove one");
+        }
+        return crashes;
+    }
+
+    private static @Nullable String sweepObstacle(SeedBatch batch) {
+        Options options = batch.options;
+        boolean byDefault = batch.settings.sweep() || (options.isCommandLine() && options.isGuided(false));
+        if (isList(options)) {
+            return "the seeds are a list";
+        } else if (!options.isOn(SimOption.SWEEP, byDefault)) {
+            return "it is turned off";
+        } else if (batch.selection.seeds().size()
+                        - batch.selection.regressions().size()
+                < SWEEP_SEEDS_MIN) {
+            return "it needs at least " + SWEEP_SEEDS_MIN + " seeds"
+                    + (options.shard().equals(Shard.ALL) ? "" : " in each shard");
+        }
+        return null;
+    }
+
+    private static boolean isList(Options options) {
+        return options.get(SimOption.SEEDS).orElse("").contains(",");
+    }
+
+    Trace newTrace() {
+        Trace trace = Trace.withCheckpoints(Fingerprint.EVERY);
+        if (guided != null) {
+            trace.withSignals();
+        }
+        return sweepObstacle == null ? trace.withTimeouts() : trace;
+    }
+
+    long plannedCrashes() {
+        return crashes == null ? 0 : crashes.runs();
+    }
+
+    /** Ends the search, and returns the summary line of a guided search or of a crash test. */
+    @Nullable
+    String finish() {
+        return crashes != null ? crashes.summary() : guided != null ? guided.finish() : null;
+    }
+}

@@ -1,0 +1,319 @@
+package dev.ariadne.sim.engine.batch;
+
+import com.google.common.collect.Maps;
+import com.google.common.io.Files;
+import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.debug.replay.ReplayDebugger;
+import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.report.Diagnosis;
+import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.FirstRun;
+import dev.ariadne.sim.engine.report.Nondeterminism;
+import dev.ariadne.sim.engine.report.PageFiles;
+import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.report.TracedRun;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.RunResult.Failed;
+import dev.ariadne.sim.engine.run.RunResult.Hung;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.run.SavedPlans;
+import dev.ariadne.sim.engine.run.Statistics;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.EpisodeSelection;
+import dev.ariadne.sim.engine.settings.FaultSelection;
+import dev.ariadne.sim.engine.settings.OptionCheck;
+import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.engine.settings.Seeds;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.FaultDescription;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.story.Warnings;
+import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the parts of a test that each have a result: the runs that the options select, or else the saved plans and the batch. */
+public final class TestParts {
+    private static final int REPLAYED_MAX = 1_000;
+
+    private static final int MISSED_SHOWN = 3;
+
+    private final Options options;
+    private final KeptPlans kept;
+    private final Runner runner;
+    private final ReplayLine replay;
+    private final OutputFolder folder;
+    private final Class<?> testClass;
+
+    /** A replay shows exactly the requested run, so it shrinks only on request. */
+    private final Diagnoser diagnoser;
+
+    private @Nullable SeedBatch batch;
+
+    /** A part of a test. Its body throws a {@code SimFailure} if the part fails. */
+    public record Part(String name, Runnable body) {}
+
+    /** @param testClass the class next to which the test's resources are */
+    public TestParts(Runner runner, Options options, Class<?> testClass) {
+        this.runner = runner;
+        this.options = options;
+        this.testClass = testClass;
+        replay = runner.replay;
+        folder = runner.folder;
+        kept = new KeptPlans(runner);
+        diagnoser = new Diagnoser(runner, options.shrinkBudget(false), options);
+    }
+
+    /** @param plans the resources with plans that run before the batch */
+    public Stream<Part> list(Supplier<SeedBatch.Settings> settings, List<String> plans) {
+        String faults = options.get(SimOption.FAULTS).orElse(null);
+        String episodes = options.get(SimOption.EPISODES).orElse(null);
+        String plan = options.get(SimOption.PLAN).orElse(null);
+        String repeated = options.get(SimOption.REPEAT).orElse(null);
+        String replayed = options.get(SimOption.SEED).orElse(null);
+        String verified = options.get(SimOption.VERIFY).orElse(null);
+        OptionCheck.rejectOptionsWithoutTheirReplay(options);
+        if (verified != null) {
+            return Stream.of(new Part(
+                    "fix of " + verified,
+                    () -> new FixVerification(runner, options, options.plan(SimOption.VERIFY, verified), settings.get())
+                            .check()));
+        } else if (plan != null) {
+            return Stream.of(new Part("plan " + plan, () -> replayFile(plan)));
+        } else if (repeated != null) {
+            return Seeds.parse("-Dsim.repeat", repeated, REPLAYED_MAX).stream()
+                    .map(seed -> new Part("seed " + seed + " twice", () -> repeat(seed)));
+        } else if (replayed != null) {
+            return Seeds.parse("-Dsim.seed", replayed, REPLAYED_MAX).stream()
+                    .map(seed -> new Part("seed " + seed, () -> replaySeed(seed, episodes, faults)));
+        }
+        batch = new SeedBatch(runner, options, settings.get());
+        folder.clear();
+        return Stream.concat(
+                plans.stream().map(name -> new Part("plan " + name, () -> replayResource(name))), batch.parts());
+    }
+
+    /** Returns the totals of the batch, or nothing if no batch has run. */
+    public Optional<Statistics> statistics() {
+        return batch == null ? Optional.empty() : batch.statistics();
+    }
+
+    /**
+     * Replays a seed, or a part of it.
+     *
+     * @param episodes see {@link EpisodeSelection}; null for all episodes
+     * @param faults see {@link FaultSelection}; null for all faults
+     */
+    private void replaySeed(long seed, @Nullable String episodes, @Nullable String faults) {
+        String stem = Long.toString(seed);
+        ReplayLine command = replay.with(SimOption.SEED, stem);
+        Plan plan = null;
+        if (episodes != null || faults != null) {
+            Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
+            checkFirstRun(runs.first(), runs.later());
+            plan = runs.later() instanceof Ended whole ? whole.plan() : null;
+        }
+        if (plan != null && episodes != null) {
+            plan = EpisodeSelection.apply(episodes, plan);
+            command = command.with(SimOption.EPISODES, episodes);
+        }
+        if (plan != null && faults != null) {
+            plan = FaultSelection.apply("-Dsim.faults", faults, plan);
+            command = command.with(SimOption.FAULTS, faults);
+        }
+        replay(seed, plan, stem, command, kept.find(stem), /* isRequested= */ true);
+    }
+
+    private void replayFile(String file) {
+        Plan plan = options.plan(SimOption.PLAN, file);
+        // The kept copy of a report's plan also says how many seeds a verification needs.
+        String copy = kept.find(Files.getNameWithoutExtension(file))
+                .filter(path -> SavedPlans.withoutSavedKnobs(options.plan(SimOption.PLAN, path))
+                        .equals(SavedPlans.withoutSavedKnobs(plan)))
+                .orElse(file);
+        replay(
+                plan.seed(),
+                plan,
+                Long.toString(plan.seed()),
+                replay.with(SimOption.PLAN, file),
+                Optional.of(copy),
+                /* isRequested= */ true);
+    }
+
+    private void replayResource(String name) {
+        Plan plan;
+        try (InputStream in = open(name)) {
+            plan = PlanText.read(in);
+        } catch (IOException e) {
+            throw new BadSettingException(folder.test() + ": " + name + ": " + e.getMessage());
+        }
+        String stem = "plan-" + name.replaceFirst("\\.plan$", "").replaceAll("[^\\w.-]", "_");
+        Acceptance acceptance = Acceptance.ofReplay(runner, options, SavedPlans.withoutSavedKnobs(plan));
+        if (!acceptance.isEmpty()) {
+            Branch branch = Branch.replaying(plan);
+            RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, branch, Trace::new))
+                    .later();
+            if (acceptance.acceptsFailureOf(run)) {
+                System.out.println("warning: " + folder.test() + ": the plan " + name + " ends at an accepted finding: "
+                        + run.headline());
+                return;
+            }
+            Map<String, String> known = run instanceof Ended ? run.plan().knobs() : Map.of();
+            plan = new Branch.Replay(plan)
+                    .withKnobs(Maps.filterKeys(known, knob -> knob.startsWith(Alarms.KNOWN_KNOB)))
+                    .given();
+        }
+        replay(
+                plan.seed(),
+                plan,
+                stem,
+                replay.with(SimOption.PLAN, folder.pathOf(stem + ".plan")),
+                Optional.of(kept.write(stem, plan)),
+                /* isRequested= */ false);
+    }
+
+    /**
+     * @param file the plan with which the user can verify a fix
+     * @param isRequested false for a regression plan
+     */
+    private void replay(
+            long seed,
+            @Nullable Plan plan,
+            String stem,
+            ReplayLine command,
+            Optional<String> file,
+            boolean isRequested) {
+
+        ReplayDebugger debugger = new ReplayDebugger(runner, options);
+        Warmed<TracedRun> runs =
+                warmed(seed, plan, () -> debugger.watch(() -> TracedRun.saved(runner, seed, plan, stem)));
+        TracedRun traced = runs.later();
+        RunResult result = traced.result();
+        checkFirstRun(runs.first(), result);
+        result.abortIfSkipped();
+        debugger.complete(traced, stem);
+        if (result instanceof Ended) {
+            SecondRun.addTo(traced, runner, options);
+        }
+        if (!(result instanceof Ended ended) || result instanceof Failed) {
+            System.out.println(FailureReport.notice(result, folder.test()));
+            Diagnosis diagnosis = diagnoser.ofReplay(traced, stem, command);
+            throw FailureReport.publish(
+                    file.isPresent() && diagnosis.failed().isSameRun(result)
+                            ? diagnosis.withField(KeptPlans.LABEL, kept.command(file.get()))
+                            : kept.addTo(diagnosis, 0, 0),
+                    runner);
+        }
+        PageFiles.write(traced, folder, stem, command);
+        Sim sim = ended.sim();
+        List<TimedFault> missed = plan == null ? List.of() : SavedPlans.missedLines(plan, sim);
+        if (plan != null && !missed.isEmpty()) {
+            // The replay has saved its own plan, which lacks the missed lines and may have replaced the given file.
+            folder.write(stem + ".plan", PlanText.write(plan));
+            List<String> lines = describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan")));
+            if (isRequested || Simulator.of(sim).alarms().isStrict()) {
+                throw new SimFailure(lines, null);
+            }
+            System.out.println("warning: " + folder.test() + ": " + String.join(System.lineSeparator(), lines));
+            return;
+        }
+        long stalls = ended.stalls();
+        System.out.println(folder.test() + ": seed " + seed + " passed ("
+                + Quantities.count(sim.plan().faults().size(), "fault") + ", "
+                + (stalls == 0 ? "" : Quantities.count(stalls, "stall") + ", ")
+                + Quantities.count(sim.world().steps(), "event") + ")");
+        Stream.concat(
+                        traced.files().entrySet().stream()
+                                .map(saved -> FailureReport.field(saved.getKey(), saved.getValue())),
+                        Warnings.ofRun(sim.warnings()).stream())
+                .forEach(line -> System.out.println("  " + line));
+        RaceList.linesOf(sim).forEach(line -> System.out.println("  " + line));
+        if (isRequested && file.isPresent()) {
+            System.out.println("  One passing run does not show that a bug is fixed. To check that, run: "
+                    + kept.command(file.get()));
+        }
+    }
+
+    private List<String> describeMissed(List<TimedFault> missed, TracedRun run, String file) {
+        List<String> lines = new ArrayList<>();
+        lines.add("The replay of seed " + run.result().seed() + " is inconclusive, because "
+                + Quantities.count(missed.size(), "line") + " of its plan did not happen:");
+        missed.stream()
+                .limit(MISSED_SHOWN)
+                .forEach(line -> lines.add("  " + FaultDescription.of(line, run.chronicle())));
+        if (missed.size() > MISSED_SHOWN) {
+            lines.add("  and " + (missed.size() - MISSED_SHOWN) + " more");
+        }
+        lines.add(
+                "The code has probably changed. This command checks whether the bug is fixed, and then renews the plan:");
+        lines.add(FailureReport.field(KeptPlans.LABEL, kept.command(file)));
+        return lines;
+    }
+
+    private void repeat(long seed) {
+        Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
+        RunResult first = runs.later();
+        first.abortIfSkipped();
+        if (first instanceof Hung) {
+            throw FailureReport.publish(diagnoser.ofBatch(first), runner);
+        }
+        Nondeterminism.check(runner, first, runner.run(seed, null));
+        checkFirstRun(runs.first(), first);
+        System.out.println(folder.test() + ": two runs of seed " + seed + " have the same "
+                + Quantities.count(first.trace().records(), "trace record"));
+    }
+
+    /** @param first null if the test needed no warm-up */
+    private record Warmed<T>(@Nullable RunResult first, T later) {}
+
+    private <T> Warmed<T> warmed(long seed, @Nullable Plan plan, Supplier<T> run) {
+        return runner.isolating(() -> new Warmed<>(runner.warmUp(seed, plan), run.get()));
+    }
+
+    private void checkFirstRun(@Nullable RunResult first, RunResult later) {
+        List<String> warning = FirstRun.check(runner, first, later);
+        if (!warning.isEmpty()) {
+            System.out.println(folder.test() + ": " + String.join(System.lineSeparator(), warning));
+        }
+    }
+
+    /** Reads seeds from a resource. Returns none if its name is empty. */
+    public List<Long> readSeeds(String resource) {
+        try (InputStream in = resource.isEmpty() ? InputStream.nullInputStream() : open(resource)) {
+            return Seeds.parseLines(
+                    resource,
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private InputStream open(String resource) {
+        InputStream in = testClass.getResourceAsStream(resource);
+        if (in == null) {
+            throw new BadSettingException(
+                    folder.test() + ": there is no resource " + resource + " next to " + testClass.getName());
+        }
+        return in;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.ariadne.sim.engine.cause;
+
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Trace;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Repeats a failing run with one change. */
+public interface Reruns {
+    /** The effect of a change on the failure. */
+    enum Result {
+        PASSES,
+        /** The run fails in the same way. */
+        FAILS,
+        /** The run fails in another way, or hangs, or the budget does not allow it. */
+        UNKNOWN
+    }
+
+    /** @param chronicle is empty if the result is unknown */
+    record Rerun(Result result, Chronicle chronicle) {
+        public static Rerun unknown() {
+            return new Rerun(Result.UNKNOWN, new Chronicle());
+        }
+
+        public boolean passes() {
+            return result == Result.PASSES;
+        }
+
+        public boolean fails() {
+            return result == Result.FAILS;
+        }
+    }
+
+    /** Repeats the run with the same plan, and with a trace whose settings change the simulation or observe more of it. */
+    Rerun with(UnaryOperator<Trace> settings);
+
+    /** Repeats the run with any number of other faults in the place of one of its faults. */
+    Rerun replacing(TimedFault fault, List<TimedFault> replacement);
+
+    /**
+     * Returns whether the run still fails if all random choices after a simulated time change. This is the control for an intervention at that time,
+     * which also changes the later schedule. If any such change removes the failure, the intervention proves nothing.
+     */
+    boolean failsWithOtherChoicesAfter(long time);
+}

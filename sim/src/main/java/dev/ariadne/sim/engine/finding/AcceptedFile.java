@@ -1,0 +1,174 @@
+package dev.ariadne.sim.engine.finding;
+
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.text.Abbreviation;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads and writes the checked-in file of the problems that a team accepts. */
+public final class AcceptedFile {
+    public static final String NAME = "ariadne-accepted.txt";
+    public static final String FINDING = "finding";
+
+    private static final String HEADER = """
+            # The known problems of this project's tests under Ariadne. -Dsim.accept updates this file.
+            # flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.
+            # finding: a known bug that a @SimTest finds. Any other finding still fails that test.
+            """;
+    private static final String COMMENT = "(?:\\s+#\\s*(.*))?";
+    private static final List<Pattern> LINES = List.of(
+            Pattern.compile("(flaky|not-simulated|no-verdict)\\s+([^\\s#]+#\\S+)" + COMMENT),
+            Pattern.compile("(finding)\\s+(\\S+\\s+" + FindingId.FORMAT + "(?:\\s+(?:"
+                    + Joiner.on('|').join(Qualifier.values()) + "))*)" + COMMENT));
+    private static final int COMMENT_LENGTH_MAX = 160;
+
+    /** @param test for a finding, the test is followed by the finding's ID */
+    public record Entry(String category, String test) {}
+
+    /** The entries with their comments. */
+    private final Map<Entry, String> entries =
+            new TreeMap<>(Comparator.comparing(Entry::test).thenComparing(Entry::category));
+
+    /** The lines that consist of a comment, apart from the header. */
+    private final List<String> comments = new ArrayList<>();
+
+    /**
+     * Reads the file in the folder of the outermost project, if there is one.
+     *
+     * @throws BadSettingException if a line is malformed
+     */
+    public AcceptedFile(Path top) {
+        Path file = top.resolve(NAME);
+        List<String> lines = Splitter.onPattern("\\R").trimResults().splitToList(read(file));
+        for (int index = 0; index < lines.size(); index++) {
+            String text = lines.get(index);
+            Matcher line = LINES.stream()
+                    .map(format -> format.matcher(text))
+                    .filter(Matcher::matches)
+                    .findFirst()
+                    .orElse(null);
+            if (line != null) {
+                entries.put(
+                        new Entry(line.group(1), line.group(2).replaceAll("\\s+", " ")),
+                        Strings.nullToEmpty(line.group(3)));
+            } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals)) {
+                comments.add(text);
+            } else if (!text.isEmpty() && !text.startsWith("#")) {
+                throw new BadSettingException(
+                        file + ", line " + (index + 1) + ": '" + Abbreviation.middle(text, 80)
+                                + "' is not a valid entry. "
+                                + (text.startsWith(FINDING)
+                                        ? "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
+                                                + Joiner.on(", ").join(Qualifier.values()) + "."
+                                        : "Write flaky, not-simulated or no-verdict, and then a test such as com.acme.CartTest#adds."));
+            }
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+            boolean isUtf16 =
+                    bytes.length > 1 && (bytes[0] & bytes[1] & 0xfe) == 0xfe; // Windows PowerShell writes this encoding
+            return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\ufeff", "");
+        } catch (IOException e) {
+            throw new BadSettingException("Cannot read " + file + ": " + e.getMessage());
+        }
+    }
+
+    /** Changes the file, and returns its new contents. The lock protects the entries that the build's other test JVMs add meanwhile. */
+    public static synchronized AcceptedFile update(Path top, Consumer<AcceptedFile> change) {
+        Path file = top.resolve(NAME);
+        try (FileChannel lock = FileChannel.open(
+                Files.createDirectories(top.resolve("target")).resolve(NAME + ".lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
+            lock.lock();
+            AcceptedFile contents = new AcceptedFile(top);
+            change.accept(contents);
+            OutputFolder.writeAtomically(Files.exists(file) ? file.toRealPath() : file, contents.text());
+            return contents;
+        } catch (IOException e) {
+            throw new BadSettingException("cannot write " + file + ": " + e);
+        }
+    }
+
+    private String text() {
+        StringBuilder text = new StringBuilder(HEADER);
+        comments.forEach(comment -> text.append(comment).append('\n'));
+        entries.forEach((entry, comment) -> text.append(
+                entry.category() + " " + entry.test() + (comment.isEmpty() ? "" : "  # " + comment) + "\n"));
+        return text.toString();
+    }
+
+    /** Returns a view from which the caller can remove entries. */
+    public Set<Entry> entries() {
+        return entries.keySet();
+    }
+
+    /** An entry that exists keeps its comment. */
+    public void add(Entry entry, String comment) {
+        entries.putIfAbsent(entry, Abbreviation.middle(comment.replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
+    }
+
+    /** An entry that exists keeps its comment, and the qualifiers that the team has added. */
+    void addFinding(String test, FindingId id, boolean needsFault, String comment) {
+        Entry earlier = entriesOf(test).get(id);
+        Set<Qualifier> qualifiers = earlier == null ? EnumSet.of(Qualifier.AFTER_FAULTS) : qualifiersOf(earlier);
+        if (!needsFault) {
+            qualifiers.remove(Qualifier.AFTER_FAULTS);
+        }
+        String kept = earlier == null ? null : entries.remove(earlier);
+        if (kept == null) {
+            add(entryOf(test, id, qualifiers), comment);
+        } else {
+            entries.put(entryOf(test, id, qualifiers), kept);
+        }
+    }
+
+    static Entry entryOf(String test, FindingId id, Set<Qualifier> qualifiers) {
+        return new Entry(FINDING, Joiner.on(' ').join(test, id, qualifiers.toArray()));
+    }
+
+    Map<FindingId, Set<Qualifier>> findingsOf(String test) {
+        return Maps.transformValues(entriesOf(test), AcceptedFile::qualifiersOf);
+    }
+
+    private Map<FindingId, Entry> entriesOf(String test) {
+        Map<FindingId, Entry> findings = new LinkedHashMap<>();
+        for (Entry entry : entries.keySet()) {
+            List<String> words = Splitter.on(' ').splitToList(entry.test);
+            if (entry.category.equals(FINDING) && words.get(0).equals(test)) {
+                findings.putIfAbsent(FindingId.parse(words.get(1)).orElseThrow(), entry);
+            }
+        }
+        return findings;
+    }
+
+    private static Set<Qualifier> qualifiersOf(Entry entry) {
+        Set<Qualifier> qualifiers = EnumSet.allOf(Qualifier.class);
+        qualifiers.removeIf(each -> !entry.test.contains(" " + each));
+        return qualifiers;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.ariadne.sim.engine.finding;
+
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.engine.run.FailureKind;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.nemesis.Branch;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Receives every result of a search, and keeps the list of its findings. */
+public final class Findings {
+    /** If one check fails with more different messages, its message probably contains a value. The further messages are then one finding. */
+    private static final int VARIANTS_MAX = 5;
+
+    public final Acceptance acceptance;
+    private final boolean isStrict;
+    private final Map<FindingId, Finding> all = new LinkedHashMap<>();
+
+    /** The knobs with which runs continue past the findings of each severity. */
+    private final SetMultimap<Severity, String> knobs = LinkedHashMultimap.create();
+
+    public Findings(Acceptance acceptance, boolean isStrict) {
+        this.acceptance = acceptance;
+        this.isStrict = isStrict;
+    }
+
+    /** Adds a run, and returns its finding if the run fails the test. */
+    public Optional<Finding> add(Branch branch, RunResult run) {
+        Set<FindingId> seen = new LinkedHashSet<>();
+        Finding failure = null;
+        for (Occurrence occurrence : Occurrence.allOf(run)) {
+            // A strict run has already turned its own warnings into failures.
+            boolean isWarning = occurrence.warning().isPresent();
+            Severity severity = Severity.of(
+                    !isWarning && !branch.isHarsh(), isStrict && !isWarning, acceptance.accepts(occurrence));
+            boolean isSecondary = failure != null || (occurrence.passed() != null && !isWarning);
+            if ((isSecondary && severity != Severity.ACCEPTED) || !seen.add(idOf(occurrence))) {
+                continue; // the finding has a run of its own, or it may be a consequence of this run's failure
+            }
+            Finding finding = add(occurrence, severity, branch, run);
+            failure = occurrence.passed() == null && severity != Severity.ACCEPTED ? finding : failure;
+            if (occurrence.passed() == null) {
+                Acceptance.knobOf(run, finding.id).ifPresent(knobs.get(severity)::add);
+            }
+            occurrence.knob().ifPresent(knobs.get(severity)::add);
+        }
+        return Optional.ofNullable(failure).filter(finding -> finding.severity == Severity.FAILURE);
+    }
+
+    private Finding add(Occurrence occurrence, Severity severity, Branch branch, RunResult run) {
+        FindingId id = idOf(occurrence);
+        Finding finding = all.get(id);
+        if (finding == null || severity.compareTo(finding.severity) < 0) {
+            finding = new Finding(id, severity, occurrence, branch, run);
+            all.put(id, finding);
+        }
+        if (severity == finding.severity) {
+            finding.add(occurrence, run);
+        }
+        return finding;
+    }
+
+    private FindingId idOf(Occurrence occurrence) {
+        FindingId id = occurrence.id();
+        long variants = all.keySet().stream()
+                .filter(other -> other.place().equals(id.place())
+                        && acceptance.entryFor(other).isEmpty())
+                .count();
+        boolean isExact = occurrence.failure().where() instanceof Alarm alarm && alarm.isIdentified();
+        return acceptance
+                .entryFor(id)
+                .orElse(isExact || all.containsKey(id) || variants < VARIANTS_MAX ? id : id.withAnyEvidence());
+    }
+
+    /**
+     * Lets a run continue past the findings so far, because a frequent finding would hide every later one.
+     *
+     * @param isExact whether the run should stay as it is, so that it continues only past the accepted findings
+     */
+    public Branch continuePastKnown(Branch branch, boolean isExact) {
+        Map<String, String> known = new TreeMap<>();
+        knobs.get(Severity.ACCEPTED).forEach(knob -> known.put(knob, Alarms.ACCEPTED));
+        if (!isExact) {
+            knobs.get(Severity.FAILURE).forEach(knob -> known.put(knob, "true"));
+        }
+        if (!isExact && branch.isHarsh()) {
+            knobs.get(Severity.WARNING).forEach(knob -> known.put(knob, "true"));
+        }
+        return known.isEmpty() ? branch : branch.withKnobs(known);
+    }
+
+    /** Returns the findings, the most serious first, and otherwise in the order of their first runs. */
+    public List<Finding> all() {
+        return all.values().stream().sorted(Finding.MOST_SERIOUS_FIRST).toList();
+    }
+
+    public List<Finding> inOrderOfRuns(Severity severity) {
+        return all.values().stream()
+                .filter(finding -> finding.severity == severity)
+                .toList();
+    }
+
+    public List<Finding> of(Severity severity) {
+        return all().stream().filter(finding -> finding.severity == severity).toList();
+    }
+
+    /** Returns the IDs of all other findings and of the accepted ones. The report of a finding must not shrink to any of them. */
+    public Set<FindingId> otherThan(Finding finding) {
+        Set<FindingId> others = new LinkedHashSet<>(Sets.union(all.keySet(), acceptance.entries()));
+        others.remove(finding.id);
+        return others;
+    }
+
+    /** Saves the findings that {@code -Dsim.accept} can accept, and returns the number of new entries. */
+    public long saveAccepted() {
+        return acceptance.save(of(Severity.ACCEPTED).stream()
+                .filter(finding -> !finding.id.isWildcard() && !isUnsaved(finding))
+                .toList());
+    }
+
+    /** Returns whether {@code -Dsim.accept} omits a finding, because its check has too many different messages. */
+    public boolean isUnsaved(Finding finding) {
+        return finding.severity == Severity.ACCEPTED
+                && (finding.id.isWildcard() || !acceptance.entries().contains(finding.id))
+                && missingWildcards().anyMatch(wildcard -> wildcard.id.equals(finding.id.withAnyEvidence()));
+    }
+
+    private Stream<Finding> missingWildcards() {
+        return inOrderOfRuns(Severity.ACCEPTED).stream().filter(acceptance::needsWildcard);
+    }
+
+    /** Returns a line for each check whose findings {@code -Dsim.accept} omits. */
+    public List<String> describeUnsaved() {
+        return missingWildcards()
+                .map(finding -> "-Dsim.accept cannot accept \"" + FailureKind.headline(finding.first.failure())
+                        + "\", because its message varies too much. Remove the varying words from the message, or write '"
+                        + acceptance.lineFor(finding) + "' in " + AcceptedFile.NAME
+                        + ". That line covers any message of this check, even that of a new bug.")
+                .toList();
+    }
+
+    /** Returns the accepted findings that no run has shown. */
+    public Set<FindingId> stale() {
+        return Sets.difference(acceptance.entries(), all.keySet());
+    }
+}

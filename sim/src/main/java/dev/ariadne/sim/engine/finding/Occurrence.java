@@ -1,0 +1,105 @@
+package dev.ariadne.sim.engine.finding;
+
+import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.engine.run.FailureKind;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.RunResult.Skipped;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.text.Abbreviation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One appearance of a finding in a run.
+ *
+ * @param passed the details of a warning or of a known finding that the run has continued past, or null for the run's own failure
+ * @param followsFault whether the run has stalls, or a planned fault before this occurrence
+ */
+public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Observation passed, boolean followsFault) {
+    private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.){2,}(?=[A-Z])");
+
+    /** Returns the occurrences of a run, beginning with its failure. */
+    public static List<Occurrence> allOf(RunResult run) {
+        List<Occurrence> all = new ArrayList<>(failuresOf(run));
+        if (run instanceof Ended ended && !(run instanceof Skipped)) {
+            for (Alarms.Observation each : Simulator.of(ended.sim()).alarms().observations()) {
+                all.addAll(of(run, new SeedFailure(run.seed(), "", each.violation(), each.where()), each));
+            }
+        }
+        return all;
+    }
+
+    static List<Occurrence> failuresOf(RunResult run) {
+        return Optional.ofNullable(run.failure())
+                .map(failure -> of(run, failure, null))
+                .orElse(List.of());
+    }
+
+    /** Each of several grouped assertions is an occurrence, so that an accepted one does not cover the others. */
+    private static List<Occurrence> of(RunResult run, SeedFailure failure, Alarms.@Nullable Observation passed) {
+        boolean followsFault = run instanceof Ended ended
+                && (ended.stalls() > 0
+                        || !Switches.otherFaults(
+                                        run.plan().upTo(failure.violation().at()))
+                                .isEmpty());
+        Stream<SeedFailure> others = FailureKind.groupedFailures(failure.where()).stream()
+                .skip(1)
+                .map(Throwable.class::cast)
+                .map(each -> new SeedFailure(
+                        failure.seed(),
+                        failure.hash(),
+                        new Violation(
+                                each.getClass().getSimpleName(),
+                                failure.violation().at(),
+                                String.valueOf(each.getMessage())),
+                        each));
+        return Stream.concat(Stream.of(failure), others)
+                .map(each -> new Occurrence(FindingId.of(each), each, passed, followsFault))
+                .toList();
+    }
+
+    /** Returns the text that {@code Sim.warnings} has for this occurrence, if it is a warning of its run. */
+    public Optional<String> warning() {
+        return Optional.ofNullable(passed).map(Alarms.Observation::warning);
+    }
+
+    /** Returns the knob that has let the run continue past this occurrence. */
+    Optional<String> knob() {
+        return Optional.ofNullable(passed)
+                .filter(each -> each.warning() == null)
+                .map(Alarms.Observation::knob);
+    }
+
+    /** Returns the knob of a warning that would have failed its strict run, if that run had no other failure. */
+    Optional<String> knobOfStrictWarning() {
+        return Optional.ofNullable(passed)
+                .filter(each -> each.warning() != null)
+                .map(Alarms.Observation::knob);
+    }
+
+    /** Returns the headline and the message in one line. */
+    public String summary() {
+        Throwable where = FailureKind.firstOfGroup(failure.where());
+        boolean isUncaught = FailureType.of(failure.violation()) == FailureType.UNCAUGHT;
+        // The detail of an uncaught exception begins with its thread and its class, which would fill the line.
+        String detail = (isUncaught || where != failure.where()) && where.getMessage() != null
+                ? where.getMessage()
+                : failure.violation().detail();
+        String message =
+                PACKAGE.matcher(String.join(" ", Abbreviation.of(detail))).replaceAll("");
+        return warning()
+                .orElse(FailureKind.headline(failure) + ": " + message)
+                .replaceAll("[\\s\\v]+", " ")
+                .strip();
+    }
+}

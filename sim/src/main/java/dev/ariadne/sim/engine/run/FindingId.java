@@ -1,0 +1,133 @@
+package dev.ariadne.sim.engine.run;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.hash.Hashing;
+import dev.ariadne.sim.agent.bytecode.MethodLines;
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Identifies a finding across seeds, jobs and edits. Users keep these IDs in their repositories, so the hashes must not change between versions.
+ *
+ * @param place a hash of the failed check and of its statement, which does not depend on the statement's line number
+ * @param evidence a hash of the {@link Evidence}, or an asterisk for any evidence
+ */
+public record FindingId(String place, String evidence) {
+    public static final Pattern FORMAT = Pattern.compile("[0-9a-f]{6}-(?:[0-9a-f]{4}|\\*)");
+
+    /** The knob with which a saved plan names the finding that it shows. */
+    public static final String KNOB = PlanText.SAVED_KNOBS + "finding";
+
+    /** An alarm without a stack is located by this many words of its message. */
+    private static final int OPENING_WORDS = 5;
+
+    /** A method with at most this many lines makes an assertion on behalf of its callers, which may each show another bug. */
+    private static final int HELPER_LINES_MAX = 6;
+
+    public static FindingId of(SeedFailure failure) {
+        if (failure.where() instanceof Alarm
+                && Evidence.rootOf(failure.where()) instanceof AssertionError swallowed
+                && !(swallowed instanceof Alarm)) {
+            // An assertion is the same finding whether it has ended a thread, or has made a generic check fail.
+            return of(new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed));
+        }
+        List<StackTraceElement> frames = FailureKind.location(failure);
+        boolean isInHelper = frames.size() > 1 && linesOf(frames.get(0)).size() <= HELPER_LINES_MAX;
+        FailureKind kind = FailureKind.of(failure);
+        String evidence = FailureKind.evidence(failure).replaceAll("s\\b", ""); // a plural depends on a value
+        String place = failure.where() instanceof FailureKind.NoStack
+                ? kind.place()
+                : frames.stream()
+                        .limit(isInHelper ? 2 : 1)
+                        .map(FindingId::statementAt)
+                        .collect(Collectors.joining(" from "));
+        if (place.isEmpty() && failure.where() instanceof Alarm) {
+            place = Splitter.on(' ')
+                    .splitToStream(evidence)
+                    .limit(OPENING_WORDS)
+                    .collect(Collectors.joining(" "));
+        }
+        return new FindingId(hash(kind.title() + " " + place, 6), hash(evidence, 4));
+    }
+
+    /** Returns nothing for a plan that was written by hand, or by a version before 0.6.0. */
+    public static Optional<FindingId> of(Plan plan) {
+        return parse(plan.knobs().getOrDefault(KNOB, ""));
+    }
+
+    public static Optional<FindingId> parse(String text) {
+        return FORMAT.matcher(text).matches()
+                ? Optional.of(new FindingId(text.substring(0, 6), text.substring(7)))
+                : Optional.empty();
+    }
+
+    /** Describes a line by its method, by its calls and constants, and by the number of equal lines before it. */
+    private static String statementAt(StackTraceElement frame) {
+        String method = MethodLines.withoutNumbers(frame.getMethodName());
+        List<MethodLines.Line> lines = linesOf(frame).stream()
+                .filter(line -> line.number() <= frame.getLineNumber())
+                .sorted(Comparator.comparingInt(MethodLines.Line::number)
+                        .thenComparingInt(MethodLines.Line::fingerprint))
+                .toList();
+        List<Integer> fingerprints = Lists.transform(lines, MethodLines.Line::fingerprint);
+        Integer own = Iterables.getLast(fingerprints, 0);
+        return MethodLines.withoutNumbers(frame.getClassName()) + "." + method + " " + own + " "
+                + Collections.frequency(fingerprints, own);
+    }
+
+    private static List<MethodLines.Line> linesOf(StackTraceElement frame) {
+        String method = MethodLines.withoutNumbers(frame.getMethodName());
+        return methodsOf(frame.getClassName()).stream()
+                .filter(each -> MethodLines.withoutNumbers(each.method()).equals(method))
+                .flatMap(each -> each.lines().stream())
+                .toList();
+    }
+
+    /** Returns no methods for a class that is not on the test's class path. */
+    private static List<MethodLines> methodsOf(String className) {
+        ClassLoader loader = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
+        try (InputStream file = loader.getResourceAsStream(className.replace('.', '/') + ".class")) {
+            return file == null ? List.of() : MethodLines.of(file.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String hash(String text, int digits) {
+        return Hashing.farmHashFingerprint64()
+                .hashUnencodedChars(text)
+                .toString()
+                .substring(0, digits);
+    }
+
+    public FindingId withAnyEvidence() {
+        return new FindingId(place, "*");
+    }
+
+    public boolean isWildcard() {
+        return equals(withAnyEvidence());
+    }
+
+    @Override
+    public String toString() {
+        return place + "-" + evidence;
+    }
+}

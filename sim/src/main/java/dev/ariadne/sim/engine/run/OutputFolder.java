@@ -1,0 +1,107 @@
+package dev.ariadne.sim.engine.run;
+
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.option.SimOption;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The folder for the files of a test or scenario.
+ *
+ * @param test {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized; or a scenario's name
+ * @param base the folder in which the user started the command, to which reported paths are relative
+ */
+public record OutputFolder(String test, Path folder, Path base) {
+    /** Creates the folder of a test under {@code target/sim}. It holds the files of the last batch and of all replays since then. */
+    public OutputFolder(String test) {
+        this(
+                test,
+                BuildTool.module()
+                        .resolve(SimOption.OUTPUT.value().orElse("target/sim"))
+                        .resolve(test),
+                BuildTool.top());
+    }
+
+    OutputFolder movedTo(Path other) {
+        return new OutputFolder(test, other.toAbsolutePath().normalize(), base);
+    }
+
+    /** Deletes the files of earlier runs. */
+    public void clear() {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public TraceFile trace(String name) throws IOException {
+        Files.createDirectories(folder);
+        return new TraceFile(folder.resolve(name));
+    }
+
+    /** Saves a plan under a name that depends on its contents, and returns the file's path. */
+    public String save(Plan plan) {
+        String text = PlanText.write(plan);
+        String name = plan.scenario() + "-" + plan.seed() + "-" + HexFormat.of().toHexDigits(text.hashCode()) + ".plan";
+        write(name, text);
+        return pathOf(name);
+    }
+
+    public void write(String name, String text) {
+        write(folder.resolve(name), text);
+    }
+
+    public static void write(Path file, String text) {
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            // Unlike writeString, getBytes accepts unpaired surrogates.
+            Files.write(file, text.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new BadSettingException("cannot write " + file + ": " + e);
+        }
+    }
+
+    /** Replaces a file atomically, so that no reader sees a partly written file, even if this process is killed. */
+    public static void writeAtomically(Path file, String text) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Path unfinished = file.resolveSibling(
+                file.getFileName() + "." + ProcessHandle.current().pid());
+        Files.write(unfinished, text.getBytes(StandardCharsets.UTF_8));
+        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Returns the paths of the files whose names have the given prefix and suffix, in the form of {@link #pathOf}. */
+    public List<String> pathsOf(String prefix, String suffix) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.startsWith(prefix) && name.endsWith(suffix))
+                    .sorted()
+                    .map(this::pathOf)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the path of a file, or of a pattern, for a report. It has forward slashes on every system, which Windows also accepts. */
+    public String pathOf(String name) {
+        String path = BuildTool.withSlashes(folder.startsWith(base) ? base.relativize(folder) : folder);
+        return path.isEmpty() ? name : path + "/" + name;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.ariadne.sim.engine.run;
+
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.References;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the seeds and plans of one test method, each within the test's limits. */
+public final class SeedRunner extends Runner {
+    private final SeededTest test;
+    private final Budget budget;
+    private final LongSeeds longSeeds;
+    private final References references = new References();
+    private boolean isWarm;
+
+    private boolean showsProgress = true;
+
+    /** Null except during the warm-up of a search. */
+    private volatile @Nullable EarlyReference earlyReference;
+
+    public SeedRunner(SeededTest test, Budget budget, Duration hang, OutputFolder folder, ReplayLine replay) {
+        super(folder, replay, hang);
+        this.test = test;
+        this.budget = budget;
+        longSeeds = new LongSeeds(folder.test(), System::nanoTime, line -> System.out.println(line));
+    }
+
+    /** Turns off the lines about long seeds, for a caller that prints its own progress. */
+    public SeedRunner withoutProgress() {
+        showsProgress = false;
+        return this;
+    }
+
+    @Override
+    protected Ended play(Branch branch, Trace trace) {
+
+        Simulation watched =
+                longSeeds.watching(sim -> runTest(sim, branch), purpose().isEmpty() ? purposeOf(branch) : purpose());
+        EarlyReference early = earlyReference;
+        Sim sim = Simulator.play(early == null ? watched : early.watching(watched), branch, budget, trace, references);
+        boolean isOrdinary = branch.isOrdinary() && !Simulator.of(sim).costs().hasLightLoad();
+        return RunResult.of(sim, isOrdinary ? null : sim.plan());
+    }
+
+    private void runTest(Sim sim, Branch branch) throws Exception {
+        Simulator simulator = Simulator.of(sim);
+        test.testClass()
+                .ifPresent(type -> simulator.races().belongTo(type, () -> detectsRaces(branch, simulator.schedule())));
+        test.run(sim);
+    }
+
+    /** The seed decides for a random run, so that the seed replays it. Seed 1 is not sampled, because it is usually the warm-up. */
+    private static boolean detectsRaces(Branch branch, Schedule schedule) {
+        return branch instanceof Branch.Fresh
+                && !branch.given().knobs().containsKey(Branch.FROM_KNOB)
+                && (schedule.searchesDataRaces() || Math.floorMod(branch.given().seed(), RaceCheck.ONE_IN) == 2);
+    }
+
+    private static String purposeOf(Branch branch) {
+        if (!branch.picksSettings()) {
+            return branch.generatesFaults() ? "guided search" : "replay of a plan";
+        } else if (branch.isDense()) {
+            return "dense run";
+        } else if (branch.hasRaces()) {
+            return "races of requests";
+        } else if (branch.searchesDataRaces()) {
+            return "search for data races";
+        } else if (branch instanceof Branch.Swept swept) {
+            int faults = swept.script().size();
+            return faults == 0
+                    ? "sweep, recording the steps"
+                    : faults == 1 ? "sweep" : "sweep of up to " + faults + " faults";
+        }
+        return branch.generatesFaults() ? "" : "without faults";
+    }
+
+    @Override
+    public void poll() {
+        EarlyReference early = earlyReference;
+        if (early != null) {
+            early.poll();
+        }
+        if (showsProgress) {
+            longSeeds.sample();
+        }
+    }
+
+    @Override
+    public <T> T isolating(Supplier<T> runs) {
+        T result = runs.get();
+        if (test.needsIsolation()) {
+            test.isolate();
+            result = runs.get();
+        }
+        test.throwIfRejected();
+        return result;
+    }
+
+    @Override
+    public Optional<Class<?>> testClass() {
+        return test.testClass();
+    }
+
+    @Override
+    public void isolate() {
+        test.isolate();
+    }
+
+    @Override
+    public boolean needsIsolation() {
+        return test.needsIsolation();
+    }
+
+    @Override
+    public @Nullable RunResult warmUp(long seed, @Nullable Plan plan) {
+        if (isWarm || !test.isIsolated()) {
+            return null;
+        }
+        isWarm = true;
+        Trace trace = Trace.withCheckpoints(Fingerprint.EVERY).withRecordHashes();
+        return withPurpose("warm-up", () -> run(seed, plan, trace, hang));
+    }
+
+    @Override
+    public void warmUp(
+            Branch first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {
+        if (!isWarm && test.isIsolated()) {
+            warmUpWith(
+                    new EarlyReference(threads, run -> needsReference.getAsBoolean() && run.hasLargeProgram()),
+                    first,
+                    trace,
+                    listener);
+        }
+    }
+
+    void warmUpWith(EarlyReference early, Branch first, Trace trace, Consumer<RunResult> listener) {
+        isWarm = true;
+        earlyReference = early;
+        try {
+            RunResult run = run(first, trace::withRecordHashes, hang);
+            earlyReference = null;
+            listener.accept(run);
+            if (run instanceof Ended) {
+                early.finish(this::poll);
+            }
+        } finally {
+            earlyReference = null;
+            early.cancel();
+        }
+    }
+
+    @Override
+    public boolean isStrict() {
+        return test.isStrict();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.ariadne.sim.engine.search.source;
+
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.RunResult.Skipped;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Branch;
+import java.util.Optional;
+
+/** Proposes the runs in which the requests for one entity race, once a run has shown that the test checks its effects. */
+public final class RaceRuns implements Scheduler.Source {
+    /** Each such run tries every race in several orders, so few runs suffice. */
+    private static final int SEEDS_PER_RUN = 8;
+
+    private final SeedSupply seeds;
+    private boolean hasResult;
+    private boolean checksEffects;
+    private boolean hasRaced;
+    private int proposed;
+    private int newFindings;
+
+    public RaceRuns(SeedSupply seeds) {
+        this.seeds = seeds;
+    }
+
+    @Override
+    public double weight() {
+        return checksEffects && proposed == 0 ? FIRST : 1;
+    }
+
+    @Override
+    public boolean isAdditional() {
+        return true;
+    }
+
+    @Override
+    public boolean learns() {
+        return !hasResult || checksEffects;
+    }
+
+    @Override
+    public Optional<Branch> next() {
+        // A run reports only one new finding, so it may have had more.
+        int due = Math.min(seeds.all.size(), 1 + seeds.used() / SEEDS_PER_RUN + newFindings);
+        return checksEffects && proposed < due
+                ? Optional.of(Branch.withRaces(seeds.all.get(proposed++)))
+                : Optional.empty();
+    }
+
+    @Override
+    public void ended(Branch branch, RunResult run) {
+        hasRaced |= branch.hasRaces();
+        hasResult |= !(run instanceof Skipped);
+        if (run instanceof Ended ended) {
+            Simulator simulator = Simulator.of(ended.sim());
+            checksEffects |= simulator.checksEffects();
+            newFindings +=
+                    branch.hasRaces() && !run.hasPassed() && !simulator.alarms().hasOnlyKnownFindings() ? 1 : 0;
+        }
+    }
+
+    /** Returns whether the test needs a run with races, but has had none. */
+    public boolean areLacking() {
+        return checksEffects && !hasRaced;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.ariadne.sim.engine.search.source;
+
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.RunResult.Skipped;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.schedule.DenseStyle;
+import java.util.Optional;
+
+/** Proposes the runs that search the thread schedules: the dense runs of a workload, and repetitions of seeds with switch points at plain fields. */
+public final class ThreadSchedules implements Scheduler.Source {
+    /** A batch repeats one in this many seeds to search for data races. A smaller batch repeats none. */
+    public static final int SEEDS_PER_DATA_RACE_RUN = 10;
+
+    private static final int DATA_RACE_RUNS_MIN = 3;
+
+    /** Every second dense run has stalls, and one in this many searches for data races, beginning with the third. */
+    private static final int DATA_RACES_ONE_IN = 4;
+
+    /** The first search for data races loads all classes again. It waits until the batch has done the work of this many boots, or has no seed left. */
+    private static final int BOOTS_BEFORE_RELOADING = 60;
+
+    private final SeedSupply seeds;
+    private final boolean allowsDataRaces;
+    private final boolean repeatsSeeds;
+    private boolean allowsDenseRuns;
+    private boolean mayHaveMachines = true;
+    private boolean hasWorkload;
+    private boolean hasFaults;
+    private boolean hasConcurrentOwnCode;
+    private boolean hasSearchedDataRaces;
+    private int denseRuns;
+    private int repeatedSeeds;
+    private long work;
+    private long boot;
+
+    /** @param seedsOfAllShards decides whether the batch is large enough to repeat seeds */
+    public ThreadSchedules(SeedSupply seeds, long seedsOfAllShards, boolean allowsDenseRuns, boolean allowsDataRaces) {
+        this.seeds = seeds;
+        this.allowsDenseRuns = allowsDenseRuns;
+        this.allowsDataRaces = allowsDataRaces;
+        repeatsSeeds = allowsDataRaces && seedsOfAllShards >= SEEDS_PER_DATA_RACE_RUN;
+    }
+
+    @Override
+    public double weight() {
+        return 2;
+    }
+
+    @Override
+    public boolean isAdditional() {
+        return true;
+    }
+
+    @Override
+    public boolean learns() {
+        return mayHaveMachines && (allowsDenseRuns || repeatsSeeds);
+    }
+
+    @Override
+    public Optional<Branch> next() {
+        int all = seeds.all.size();
+        boolean mayReload = allowsDataRaces && (work >= BOOTS_BEFORE_RELOADING * boot || !seeds.hasNext());
+        int due = Math.max(seeds.hasNext() ? 0 : DATA_RACE_RUNS_MIN, seeds.used() / SEEDS_PER_DATA_RACE_RUN);
+        if (repeatsSeeds && hasConcurrentOwnCode && mayReload && repeatedSeeds < Math.min(due, all)) {
+            return Optional.of(Branch.ofSeed(seeds.all.get(repeatedSeeds++)).searchingDataRaces());
+        } else if (!hasWorkload || !allowsDenseRuns || denseRuns >= (hasFaults ? all - all / 2 : all)) {
+            return Optional.empty();
+        }
+        int index = denseRuns++;
+        Branch run = Branch.dense(seeds.all.get(index), index % 2 == 0 ? DenseStyle.HOLDS : DenseStyle.STALLS);
+        return Optional.of(mayReload && index % DATA_RACES_ONE_IN == 2 ? run.searchingDataRaces() : run);
+    }
+
+    @Override
+    public void ended(Branch branch, RunResult run) {
+        hasSearchedDataRaces |= branch.searchesDataRaces();
+        if (!(run instanceof Ended ended)) {
+            allowsDenseRuns = false; // each further one could take the whole time limit too
+            return;
+        }
+        Simulator simulator = Simulator.of(ended.sim());
+        mayHaveMachines =
+                hasConcurrentOwnCode || run instanceof Skipped || ended.sim().hasMachines();
+        hasConcurrentOwnCode |= simulator.schedule().hasConcurrentOwnCode();
+        work += simulator.work();
+        boot = simulator.costs().boot();
+        if (simulator.alarms().hasWorkload()) {
+            hasWorkload = true;
+            allowsDenseRuns &= simulator.allowsDenseRuns();
+            hasFaults |= SweepRuns.suits(ended.sim());
+        }
+    }
+
+    /** Returns whether the test needs a search for data races, but has had none. */
+    public boolean lacksDataRaceRuns() {
+        return repeatsSeeds && hasConcurrentOwnCode && !hasSearchedDataRaces;
+    }
+}

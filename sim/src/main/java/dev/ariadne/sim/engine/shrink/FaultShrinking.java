@@ -1,0 +1,55 @@
+package dev.ariadne.sim.engine.shrink;
+
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Plan;
+
+/** Applies the shrinkers of faults in order, the cheapest first. */
+public final class FaultShrinking {
+    private FaultShrinking() {}
+
+    public static Shrunk shrink(Variants variants, Ended whole, int threads) {
+        Runner runner = variants.runner;
+        Ended start = VariationShrinker.shrink(variants.share(30), whole);
+        Shrunk shrunk = PlanShrinker.shrink(variants, start, threads);
+        // The further shrinkers often remove nothing, so they must leave most of the budget to the later stages.
+        if (runner.plans().allowExperiments() && whole.sim().hasMachines()) {
+            shrunk = AnchoredShrinker.improve(variants.share(40), start, shrunk);
+        }
+        if (runner.plans().allowExperiments() && whole.given() == null) {
+            shrunk = SweepShrinker.improve(variants.share(50), shrunk.run()).orElse(shrunk);
+        }
+        return shrunk.run().equals(start) ? shrunk : withFewerVariations(variants, shrunk);
+    }
+
+    /** A run with fewer faults depends less on its timing. */
+    private static Shrunk withFewerVariations(Variants variants, Shrunk shrunk) {
+        return new Shrunk(
+                VariationShrinker.shrink(variants, shrunk.run()),
+                shrunk.isMinimal(),
+                shrunk.otherFailures(),
+                shrunk.source());
+    }
+
+    /** Continues with a costly run that is partly shrunk. Faults at steps need no anchors, so their long original run is not repeated. */
+    public static Shrunk resume(Variants variants, Ended whole, Shrunk first) {
+        Shrunk shrunk = first.isMinimal() ? first : PlanShrinker.shrink(variants, first.run(), 1);
+        return withFewerVariations(
+                variants,
+                whole.plan().faults().stream().anyMatch(line -> FaultVariants.waitsForStep(line.fault()))
+                        ? shrunk
+                        : AnchoredShrinker.improve(variants.share(40), whole, shrunk));
+    }
+
+    /** The sweep's lines follow a role from machine to machine, which helps shrinking. A report needs the machines that they have hit. */
+    public static Shrunk resolveSteps(Runner runner, Shrunk shrunk) {
+        Ended run = shrunk.run();
+        Plan resolved = run.sim().nemesis().history().resolve(run.plan());
+        RunResult same = resolved.equals(run.plan()) ? run : runner.run(run.seed(), resolved);
+        return same instanceof Ended ended && !same.equals(run) && same.isSameRun(run)
+                ? new Shrunk(ended, shrunk.isMinimal(), shrunk.otherFailures(), shrunk.source())
+                : shrunk;
+    }
+}

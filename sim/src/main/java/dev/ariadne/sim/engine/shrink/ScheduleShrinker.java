@@ -1,0 +1,88 @@
+package dev.ariadne.sim.engine.shrink;
+
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.world.Activity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the few thread switches that a failure needs. It turns the run's random switches into lines of its plan, shrinks that plan, and narrows the remaining holds. */
+public final class ScheduleShrinker {
+    /** The share of the budget for removing switches. The rest narrows the remaining holds. */
+    private static final int REMOVAL_PERCENT = 75;
+
+    private ScheduleShrinker() {}
+
+    /**
+     * Shrinks the schedule. Returns an empty result if the failure has another explanation or no race is found.
+     *
+     * @param failed a run whose faults have been shrunk
+     * @param isExplained whether its faults or its servers already explain the failure
+     * @param isFlaky whether other seeds pass although the run has no faults
+     */
+    public static Optional<Shrunk> shrink(Variants variants, Ended failed, boolean isExplained, boolean isFlaky) {
+
+        Sim sim = failed.sim();
+        if (failed.failure() == null || !mayBeRace(sim, isExplained)) {
+            return Optional.empty();
+        }
+        Schedule schedule = Simulator.of(sim).schedule();
+        if (schedule.switches().isEmpty() && !isFlaky) {
+            return Optional.empty();
+        }
+        Ended undisturbed = variants.failingLike(failed, Switches.withOnly(sim.plan(), List.of()));
+        if (undisturbed != null) {
+            return isFlaky
+                    ? LateThread.find(variants, undisturbed).map(run -> new Shrunk(run, true, Map.of()))
+                    : Optional.empty();
+        }
+        List<Plan> expansions = schedule.dense()
+                .map(dense -> DecisiveRound.expansions(variants, failed, dense.round()))
+                .orElseGet(() -> Switches.expansions(sim.plan(), schedule.switches()));
+        for (Plan plan : expansions) {
+            Ended planned = variants.failingLike(failed, plan);
+            if (planned != null) {
+                Shrunk shrunk = PlanShrinker.shrink(variants.share(REMOVAL_PERCENT), planned, 1);
+                if (onlyMovesFaults(variants, shrunk.run())) {
+                    return Optional.empty();
+                }
+                Ended narrowed = HoldNarrowing.narrow(variants, shrunk.run());
+                return Optional.of(new Shrunk(narrowed, shrunk.isMinimal(), shrunk.otherFailures()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Any change of the schedule also changes where a fault hits. If a fault explains the failure, its thread switches would therefore appear to be
+     * necessary even though they are irrelevant. That is not so for a fault that waits for a step.
+     */
+    private static boolean mayBeRace(Sim sim, boolean isExplained) {
+        List<TimedFault> faults = sim.plan().faults();
+        boolean areAtSteps =
+                !faults.isEmpty() && faults.stream().allMatch(line -> FaultVariants.waitsForStep(line.fault()));
+        return Simulator.of(sim).schedule().scheduling() == Scheduling.RANDOM && (areAtSteps || !isExplained);
+    }
+
+    /** Returns whether all switches of a run precede its last fault, so that they may do nothing but change where that fault hits. */
+    private static boolean onlyMovesFaults(Variants variants, Ended run) {
+        List<TimedFault> faults = run.faultsBeforeFailure();
+        if (faults.isEmpty()) {
+            return false;
+        }
+        Variants.Run traced = variants.run(run.plan());
+        return traced == null
+                || traced.chronicle().activities().stream()
+                        .filter(step -> step.kind().isOfSchedule() && step.kind() != Activity.Kind.STEP)
+                        .allMatch(step ->
+                                step.time() < faults.get(faults.size() - 1).at());
+    }
+}

@@ -1,7 +1,0 @@
-/** The sources of a search's runs, and the {@link dev.ariadne.sim.search.source.Scheduler} that shares the budget among them. */
-@Internal
-@NullMarked
-package dev.ariadne.sim.search.source;
-
-import org.jetbrains.annotations.ApiStatus.Internal;
-import org.jspecify.annotations.NullMarked;

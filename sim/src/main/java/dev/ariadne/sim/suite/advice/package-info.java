@@ -1,0 +1,10 @@
+/**
+ * Observes an existing test under one injected fault, and decides whether the run suggests a bug in the main code. The package {@code suite}
+ * performs the runs.
+ */
+@Internal
+@NullMarked
+package dev.ariadne.sim.suite.advice;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.NullMarked;

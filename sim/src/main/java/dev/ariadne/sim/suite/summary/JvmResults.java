@@ -1,0 +1,74 @@
+package dev.ariadne.sim.suite.summary;
+
+import java.io.IOException;
+import java.io.ObjectInputFilter;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The results of one test JVM. Each JVM of a build saves them in a common folder, which only that build reads.
+ *
+ * @param module the path of the module below the outermost project
+ * @param annotatedTests the number of tests that ran in the simulator because of their annotations
+ * @param advice the results of {@code -Dsim.all=faults}; empty in the other modes
+ * @param differences sentences that say how the tests' containers differed from their images
+ */
+public record JvmResults(
+        String module, List<TestResult> tests, int annotatedTests, List<Advice> advice, List<String> differences)
+        implements Serializable {
+    private static final String EXTENSION = ".results";
+    private static final ObjectInputFilter OWN_CLASSES =
+            ObjectInputFilter.Config.createFilter("dev.ariadne.sim.suite.summary.*;java.lang.*;java.util.*;!*");
+
+    public JvmResults {
+        tests = List.copyOf(tests);
+        advice = List.copyOf(advice);
+        differences = List.copyOf(differences);
+    }
+
+    public void saveIn(Path folder) {
+        try {
+            Files.createDirectories(folder);
+            Path unfinished = Files.createTempFile(folder, System.currentTimeMillis() + "-", "");
+            try (ObjectOutputStream out = new ObjectOutputStream(Files.newOutputStream(unfinished))) {
+                out.writeObject(this);
+            }
+            Files.move(
+                    unfinished, folder.resolve(unfinished.getFileName() + EXTENSION), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Reads the results in a folder, in the order in which they were saved. */
+    public static List<JvmResults> allIn(Path folder) {
+        List<JvmResults> all = new ArrayList<>();
+        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+            for (Path file : files.filter(each -> each.toString().endsWith(EXTENSION))
+                    .sorted()
+                    .toList()) {
+                try (ObjectInputStream in = new ObjectInputStream(Files.newInputStream(file))) {
+                    in.setObjectInputFilter(OWN_CLASSES);
+                    all.add((JvmResults) in.readObject());
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("The tests ran with another version of Ariadne than the build tool.", e);
+        }
+        return all;
+    }
+
+    public boolean hasSimulated() {
+        return annotatedTests > 0 || tests.stream().anyMatch(TestResult::isSimulated);
+    }
+}
