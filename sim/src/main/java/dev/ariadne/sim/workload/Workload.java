@@ -5,17 +5,19 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.hook.RaceHooks;
-import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.workload.checks.EffectSettings;
+import dev.ariadne.sim.workload.checks.Recovery;
+import dev.ariadne.sim.workload.load.LoadSettings;
+import dev.ariadne.sim.workload.load.OperationIds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,42 +35,40 @@ import org.jspecify.annotations.Nullable;
  * <p>The constants of {@link dev.ariadne.sim.check.GenericCheck} describe the checks. Call the methods that change settings before {@code Sim.run}.
  */
 public final class Workload {
-    static final int DEFAULT_THREADS = 4;
+    private static final int DEFAULT_THREADS = 4;
     private static final int THREADS_MAX = 1_000;
     private static final int CONFIRMING_OPERATIONS_MAX = 1_000;
 
     final String name;
     final Machine machine;
     final Setup setup;
-    final List<Class<? extends Exception>> expected = new ArrayList<>();
-    final List<String> attempted = new ArrayList<>();
-    final List<String> acknowledged = new ArrayList<>();
+    final OperationIds ids = new OperationIds();
 
-    /** The settings of the check of effects, and the operations of which it has seen all requests acknowledged. */
-    final Map<String, DataStore> stores = new LinkedHashMap<>();
-
-    final List<String> ignored = new ArrayList<>();
-    final List<String> compensated = new ArrayList<>();
+    /** The operations of which the check of effects has seen all requests acknowledged. */
     final Set<String> completed = new LinkedHashSet<>();
-
-    /** Has the stack of the call of {@link #checkingEffects}, or is null. */
-    @Nullable
-    Throwable effectsDeclaration;
-
-    int threads = DEFAULT_THREADS;
-    Duration interval = Duration.ofSeconds(1);
-    boolean hasOwnInterval;
-    Duration recoveryLimit = Recovery.LIMIT;
 
     @Nullable
     Duration timeLimit;
 
     int confirmingOperations;
-    boolean reopens = true;
     boolean retries;
     boolean probesCapacity;
     boolean allowsDenseRuns = true;
-    boolean hasStarted;
+
+    private final List<Class<? extends Exception>> expected = new ArrayList<>();
+    private final Map<String, DataStore> stores = new LinkedHashMap<>();
+    private final List<String> ignored = new ArrayList<>();
+    private final List<String> compensated = new ArrayList<>();
+
+    /** Has the stack of the call of {@link #checkingEffects}, or is null. */
+    private @Nullable Throwable effectsDeclaration;
+
+    private int threads = DEFAULT_THREADS;
+    private Duration interval = Duration.ofSeconds(1);
+    private boolean hasOwnInterval;
+    private Duration recoveryLimit = Recovery.LIMIT;
+    private boolean reopens = true;
+    private boolean hasStarted;
 
     /** One use of the system under test. */
     @FunctionalInterface
@@ -220,13 +220,13 @@ public final class Workload {
 
     /** Returns the IDs of the operations that have succeeded, in the order in which they ended. */
     public List<String> acknowledged() {
-        RaceHooks.acquire(this, RaceHooks.ANY);
-        return List.copyOf(completed.isEmpty() ? acknowledged : completed);
+        RaceHooks.acquire(ids, RaceHooks.ANY);
+        return List.copyOf(completed.isEmpty() ? ids.acknowledged() : completed);
     }
 
     /** Returns the IDs of all operations that have begun, in order. One that is not acknowledged may or may not have taken effect. */
     public List<String> attempted() {
-        return List.copyOf(attempted);
+        return List.copyOf(ids.attempted());
     }
 
     /** Returns the machine that runs the operation. */
@@ -234,11 +234,27 @@ public final class Workload {
         return machine;
     }
 
-    /** Returns whether the test has declared an exception, which a future may have wrapped. */
-    boolean expects(@Nullable Throwable thrown) {
-        return expected.stream().anyMatch(type -> type.isInstance(thrown))
-                || ((thrown instanceof ExecutionException || thrown instanceof CompletionException)
-                        && expects(TraceHooks.causeOf(thrown)));
+    /** Returns the settings of the load, and rejects all later changes. */
+    LoadSettings freeze(boolean isEmbedded) {
+        hasStarted = true;
+        return new LoadSettings(
+                name,
+                machine,
+                isEmbedded,
+                threads,
+                interval,
+                /* allowsLightLoad= */ !hasOwnInterval && threads <= DEFAULT_THREADS,
+                retries,
+                reopens,
+                checksEffects() ? EffectSettings.FIRST_NUMBER : 1,
+                /* isReadAtEnd= */ checksEffects()
+                        || (setup instanceof HttpScript script && script.builder.hasFinalRequests()),
+                recoveryLimit,
+                List.copyOf(expected));
+    }
+
+    EffectSettings effectSettings() {
+        return new EffectSettings(Objects.requireNonNull(effectsDeclaration), stores, ignored, compensated);
     }
 
     private static void checkTime(String method, Duration time) {

@@ -21,7 +21,7 @@ import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.text.Abbreviation;
-import dev.ariadne.sim.workload.Reference;
+import dev.ariadne.sim.workload.load.Reference;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;

@@ -20,7 +20,7 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.schedule.Switch;
-import dev.ariadne.sim.workload.Reference;
+import dev.ariadne.sim.workload.load.Reference;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;

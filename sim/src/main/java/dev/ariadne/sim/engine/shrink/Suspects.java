@@ -13,7 +13,7 @@ import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.Step;
-import dev.ariadne.sim.workload.Symptoms.Symptom;
+import dev.ariadne.sim.workload.checks.Symptoms.Symptom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

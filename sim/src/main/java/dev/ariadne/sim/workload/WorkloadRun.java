@@ -1,0 +1,150 @@
+package dev.ariadne.sim.workload;
+
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.checks.Aftermath;
+import dev.ariadne.sim.workload.checks.CheckedLoad;
+import dev.ariadne.sim.workload.checks.ErrorRule;
+import dev.ariadne.sim.workload.checks.RequestSender;
+import dev.ariadne.sim.workload.checks.Symptoms;
+import dev.ariadne.sim.workload.checks.TimeLimitCheck;
+import dev.ariadne.sim.workload.checks.TrafficCheck;
+import dev.ariadne.sim.workload.http.LoadScript;
+import dev.ariadne.sim.workload.load.Harness;
+import dev.ariadne.sim.workload.load.Load;
+import dev.ariadne.sim.workload.load.LoadOperation;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a workload to its load, its checks and its script. The load exists from the first start of the setup, which freezes the settings. */
+final class WorkloadRun {
+    final Workload workload;
+    final boolean isEmbedded;
+
+    private final Harness harness;
+    private final Aftermath aftermath;
+    private final @Nullable LoadScript script;
+
+    private @Nullable Load load;
+    private @Nullable Symptoms symptoms;
+
+    /** The operation that the latest setup has returned. */
+    private Workload.@Nullable Operation opened;
+
+    /** Is present from the start of a load whose effects this run checks. */
+    private @Nullable CheckedLoad effects;
+
+    /** Only the test's thread may call this. */
+    WorkloadRun(Workload workload, boolean isEmbedded, Harness harness, Aftermath aftermath) {
+        this.workload = workload;
+        this.isEmbedded = isEmbedded;
+        this.harness = harness;
+        this.aftermath = aftermath;
+        script =
+                workload.setup instanceof HttpScript http ? new LoadScript(http.builder, workload.name, harness) : null;
+    }
+
+    /** Runs the setup, and starts the threads. This is the code of the machine, which runs again after each crash. */
+    void runOnMachine() throws Exception {
+        SimThread.simulate(() -> load == null ? createLoad() : load).runOnMachine();
+    }
+
+    private Load createLoad() {
+        load = new Load(workload.freeze(isEmbedded), this::open, workload.ids, harness);
+        symptoms = new Symptoms(workload.ids.acknowledged(), workload.retries, load::now);
+        load.add(symptoms);
+        load.add(aftermath);
+        if (workload.timeLimit != null) {
+            load.add(new TimeLimitCheck(load, workload.timeLimit));
+        }
+        load.add(new ErrorRule(load));
+        load.add(new TrafficCheck(load));
+        return load;
+    }
+
+    private LoadOperation open() throws Exception {
+        opened = script != null
+                ? new OpenScript(script.open(load(), workload.checksEffects()))
+                : Objects.requireNonNull(workload.setup.open(), "The setup of a workload must return its operation.");
+        return new OpenOperation(opened);
+    }
+
+    boolean hasLoad() {
+        return load != null;
+    }
+
+    /** Returns the load of a workload whose setup has begun. */
+    Load load() {
+        return Objects.requireNonNull(load);
+    }
+
+    boolean isOpen() {
+        return load != null && load.isOpen();
+    }
+
+    Stream<Symptoms.Symptom> symptoms(Predicate<String> isDisputed) {
+        return symptoms == null ? Stream.empty() : symptoms.find(isDisputed);
+    }
+
+    /** Returns the check of effects, unless this run only learns or measures the load. */
+    Optional<CheckedLoad> prepareEffects(List<Machine> restartable) {
+        Optional<CheckedLoad> prepared =
+                CheckedLoad.prepare(load(), workload.effectSettings(), this::sender, restartable, workload.completed);
+        effects = prepared.orElse(null);
+        return prepared;
+    }
+
+    private RequestSender sender() {
+        Workload.Operation current = Objects.requireNonNull(opened);
+        return current instanceof OpenScript open
+                ? open.runner().sender()
+                : new RequestSender.OfJava(workload.name, current::run);
+    }
+
+    /** Checks the data at the end of the load. A service that has not recovered cannot have completed its work. */
+    void checkFinally() {
+        if (effects != null && load().isBroken()) {
+            load().reportGap(
+                            "effects",
+                            "The effects of " + workload.name + " were not checked in a run that did not recover");
+        } else if (effects != null) {
+            effects.finish();
+        }
+        if (opened instanceof OpenScript open) {
+            open.runner().runFinalRequests(load());
+        }
+    }
+
+    /** The operation that the load runs. Once the check of effects is prepared, that check chooses the requests and the retries. */
+    private final class OpenOperation implements LoadOperation {
+        private final Workload.Operation code;
+
+        OpenOperation(Workload.Operation code) {
+            this.code = code;
+        }
+
+        @Override
+        public void run(String id) throws Exception {
+            if (effects != null) {
+                effects.run(id);
+            } else {
+                code.run(id);
+            }
+        }
+
+        @Override
+        public boolean isTestAssertion(AssertionError thrown) {
+            return code instanceof OpenScript || RunningProcess.isTestAssertion(thrown);
+        }
+
+        @Override
+        public boolean retriesAtOnce(String id) {
+            return effects != null && effects.retriesAtOnce(id);
+        }
+    }
+}

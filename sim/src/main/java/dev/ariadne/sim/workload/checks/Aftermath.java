@@ -1,0 +1,277 @@
+package dev.ariadne.sim.workload.checks;
+
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Resources;
+import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.machine.Usage;
+import dev.ariadne.sim.socket.Repetitions;
+import dev.ariadne.sim.workload.load.Call;
+import dev.ariadne.sim.workload.load.Harness;
+import dev.ariadne.sim.workload.load.LoadCheck;
+import dev.ariadne.sim.workload.load.Reference;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks whether the programs are as they would be without the faults.
+ *
+ * <p>The reference run records the highest {@link Usage} of each resource on any machine, because a fault can move a role to another server. Any other
+ * run compares its own amounts with those. Threads, sockets and collections count only when the system is idle, so that pools and queues can shrink
+ * first. Retries and periodic tasks count in every process of the run, because a later crash would remove the evidence.
+ *
+ * <p>The alarms wait for the end of the test. They neither hide a failed assertion nor change the failure of a saved plan.
+ */
+public final class Aftermath implements LoadCheck {
+    /** A pool or a cache may keep a few more entries after a burst. A lower value finds slower leaks, but raises false alarms. */
+    private static final int SURPLUS_MIN = 5;
+
+    /** A collection must have reached a new maximum in this many samples. Data that a restart loads arrives at once. */
+    private static final int RISES_MIN = 4;
+
+    private static final int BACKLOG_MIN = 20;
+    private static final int BACKLOG_FACTOR = 5;
+    private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final String OPERATIONS = "operations";
+
+    private final Harness harness;
+    private final LongSupplier operations;
+    private final Map<String, History> collections = new LinkedHashMap<>();
+    private final List<Usage> leftovers = new ArrayList<>();
+    private long nextSample;
+
+    /** The size of one collection in one process. */
+    private static final class History {
+        final Machine machine;
+        Usage peak;
+        int rises;
+
+        History(Machine machine, Usage first) {
+            this.machine = machine;
+            peak = first;
+        }
+    }
+
+    /** @param operations returns the number of operations that the workloads have ended */
+    public Aftermath(Harness harness, LongSupplier operations) {
+        this.harness = harness;
+        this.operations = operations;
+    }
+
+    /** Samples the collections. A timer would add events to the run. */
+    @Override
+    public void operationEnded(Call call, @Nullable Throwable thrown, boolean counts) {
+        if (harness.world().now() < nextSample) {
+            return;
+        }
+        nextSample = harness.world().now() + SAMPLE_NANOS;
+        for (Machine machine : harness.machines()) {
+            Resources.collections(machine).forEach(usage -> {
+                History history =
+                        collections.computeIfAbsent(keyOf(machine, usage), any -> new History(machine, usage));
+                if (usage.amount() > history.peak.amount()) {
+                    history.peak = usage;
+                    history.rises++;
+                }
+            });
+        }
+    }
+
+    private static String keyOf(Machine machine, Usage usage) {
+        return machine.id() + " " + Services.incarnation(machine) + " " + usage.name();
+    }
+
+    /** Returns the resources that are numerous enough for a comparison. This needs no reference run. */
+    private Stream<Usage> candidates() {
+        if (harness.isUndisturbed()
+                || harness.schedule().dense().isPresent()
+                || harness.alarms().isAccepted(GenericCheck.GROWTH)) {
+            return Stream.empty();
+        }
+        return harness.machines().stream()
+                .flatMap(machine -> Stream.concat(
+                        Resources.handles(machine),
+                        Resources.collectionsWithoutLimit(machine)
+                                .filter(usage -> hasGrown(collections.get(keyOf(machine, usage))))))
+                .filter(usage -> usage.amount() >= SURPLUS_MIN);
+    }
+
+    private static boolean hasGrown(@Nullable History history) {
+        return history != null && history.rises >= RISES_MIN && history.peak.kind() == Usage.Kind.ELEMENTS;
+    }
+
+    private Stream<History> backlogs() {
+        return collections.values().stream()
+                .filter(history -> hasGrown(history) && (history.peak.amount() >= BACKLOG_MIN || isSpared(history)))
+                .filter(any ->
+                        !harness.isUndisturbed() && harness.schedule().dense().isEmpty());
+    }
+
+    /** Returns whether only a presumed limit keeps a collection from being a {@linkplain #candidates candidate}. */
+    private boolean isSpared(History history) {
+        return Resources.collectionsWithUntestedLimit(history.machine)
+                .anyMatch(usage -> usage.amount() >= SURPLUS_MIN
+                        && history.equals(collections.get(keyOf(history.machine, usage))));
+    }
+
+    boolean hasCandidates() {
+        return candidates().findAny().isPresent() || backlogs().findAny().isPresent();
+    }
+
+    /** Returns whether a process has far more of a resource than it ever has without faults. */
+    boolean hasSurplus() {
+        return candidates().anyMatch(this::isSurplus);
+    }
+
+    /** A run with long outages has more operations than the reference run, so the data of a correct program is larger too. */
+    private boolean isSurplus(Usage usage) {
+        OptionalLong usualOperations = harness.reference().get(OPERATIONS);
+        double scale = Math.max(1, operations.getAsLong() / Math.max(1.0, (double) usualOperations.orElse(0)));
+        return usualOperations.isPresent() && usage.amount() >= 2 * scale * usualAmount(usage) + SURPLUS_MIN;
+    }
+
+    private long usualAmount(Usage usage) {
+        return harness.reference().get(measurementOf(usage)).orElse(0);
+    }
+
+    private static String measurementOf(Usage usage) {
+        return "usage" + Integer.toHexString((usage.kind() + usage.name()).hashCode());
+    }
+
+    /** Records the current amounts in the reference run. */
+    void measure() {
+        harness.machines().stream()
+                .flatMap(machine -> Stream.concat(Resources.handles(machine), Resources.collections(machine)))
+                .forEach(this::measure);
+        collections.values().forEach(history -> measure(history.peak));
+        harness.reference().put(OPERATIONS, operations.getAsLong());
+    }
+
+    private void measure(Usage usage) {
+        String name = measurementOf(usage);
+        harness.reference()
+                .put(
+                        name,
+                        Math.max(usage.amount(), harness.reference().measured().getOrDefault(name, 0L)));
+    }
+
+    /** Must be called when the system is idle. */
+    void compareIdleSystem() {
+        if (harness.reference().isBeingMeasured()) {
+            measure();
+        } else {
+            candidates().filter(this::isSurplus).forEach(leftovers::add);
+            listBacklogs();
+        }
+    }
+
+    /** The program may limit a collection to a size that no outage of a test reaches, so a backlog is only a gap. */
+    void listBacklogs() {
+        backlogs()
+                .filter(history -> isSurplus(history.peak) && (isLarge(history.peak) || isSpared(history)))
+                .forEach(history -> Services.tolerate(
+                        history.machine,
+                        new Tolerated(
+                                isLarge(history.peak) ? Tolerated.Kind.BACKLOG : Tolerated.Kind.UNTESTED_LIMIT,
+                                history.peak.name(),
+                                history.peak.text() + " during the faults, but at most " + usualAmount(history.peak)
+                                        + " without them. Check that a long outage cannot fill the heap")));
+    }
+
+    private boolean isLarge(Usage peak) {
+        return peak.amount() >= Math.max(BACKLOG_MIN, BACKLOG_FACTOR * usualAmount(peak));
+    }
+
+    /** Compares the open files of an idle process. A single further file is a leak. */
+    void compareFiles(Machine machine) {
+        Reference reference = harness.reference();
+        String files = "machine" + machine.id() + ".open-files";
+        Map<String, List<String>> byKind = Resources.filesByKind(machine);
+        int open = byKind.values().stream().mapToInt(List::size).sum();
+        if (reference.isBeingMeasured()) {
+            reference.put(files, open);
+            byKind.forEach((kind, paths) -> reference.put(files + kind, paths.size()));
+        } else if (open > reference.get(files).orElse(open)) {
+            List<String> leaked = byKind.entrySet().stream()
+                    .filter(kind -> kind.getValue().size()
+                            > reference.get(files + kind.getKey()).orElse(0))
+                    .flatMap(kind -> kind.getValue().stream())
+                    .toList();
+            String detail = machine.name() + " has " + open + " open files when it is idle, but "
+                    + reference.get(files).orElseThrow() + " without faults. It has not closed "
+                    + Resources.list(leaked) + ".";
+            harness.alarms().raise(GenericCheck.LEAK, detail);
+        }
+    }
+
+    /** Returns whether the reference run has inspected a machine. */
+    boolean hasReferenceFor(Machine machine) {
+        return harness.reference().get("machine" + machine.id() + ".open-files").isPresent();
+    }
+
+    /** Must be called once when the test has reached its end, because all loads share this check. */
+    public void report() {
+        if (!harness.alarms().isWatching()) {
+            return;
+        }
+        List<Usage> activities = harness.machines().stream()
+                .flatMap(machine -> Resources.activities(machine, earliestSuspectTime()))
+                .toList();
+        if (harness.reference().isBeingMeasured()) {
+            activities.forEach(this::measure);
+        } else if (!harness.isUndisturbed()) {
+            activities.forEach(this::compareActivity);
+            leftovers.forEach(usage -> raise(
+                    GenericCheck.GROWTH,
+                    usage,
+                    " when the system is idle after the faults, but at most " + usualAmount(usage)
+                            + " without faults."));
+        }
+    }
+
+    /** Without a reference run, only its time can show that no fault has ended a task. */
+    private long earliestSuspectTime() {
+        return harness.alarms().hasWorkload()
+                        || harness.hasUnlistedFaults()
+                        || harness.faults().begun().isEmpty()
+                ? 0
+                : harness.faults().begun().get(0).time();
+    }
+
+    /** Only a test with a workload has a reference run. A task that throws in that run too may do so on purpose. */
+    private void compareActivity(Usage usage) {
+        boolean hasReference = harness.alarms().hasWorkload();
+        if (usage.kind() == Usage.Kind.ENDED_TASKS) {
+            if (!harness.alarms().isAccepted(GenericCheck.DEAD_TASK) && (!hasReference || usualAmount(usage) == 0)) {
+                raise(GenericCheck.DEAD_TASK, usage, "");
+            }
+        } else if (usage.amount() >= Repetitions.STORM
+                && hasReference
+                && harness.schedule().dense().isEmpty()
+                && !harness.alarms().isAccepted(GenericCheck.RETRY_STORM)
+                && harness.reference().get(measurementOf(usage)).isPresent()
+                && usage.amount() > 10 * usualAmount(usage)) {
+            raise(
+                    GenericCheck.RETRY_STORM,
+                    usage,
+                    ", but at most " + usualAmount(usage) + " without faults. Pause between the attempts.");
+        }
+    }
+
+    private void raise(GenericCheck check, Usage usage, String comparison) {
+        Alarm alarm =
+                new Alarm(usage.text() + comparison, usage.stack().toArray(StackTraceElement[]::new), usage.cause());
+        harness.alarms()
+                .raiseAtEnd(
+                        check, usage.cause() == null ? alarm.identifiedBy(usage.kind() + " " + usage.name()) : alarm);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.ariadne.sim.workload.checks;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.effects.DataStore;
+import dev.ariadne.sim.effects.Difference;
+import dev.ariadne.sim.effects.EffectsCheck;
+import dev.ariadne.sim.effects.Learner;
+import dev.ariadne.sim.effects.Operation;
+import dev.ariadne.sim.effects.Settings;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.load.EffectsReference;
+import dev.ariadne.sim.workload.load.Harness;
+import dev.ariadne.sim.workload.load.Load;
+import dev.ariadne.sim.world.Draws;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Runs the operations of a load whose effects are checked, and reports the verdict. */
+public final class CheckedLoad {
+    private static final int OPERATIONS_MAX = 80_000;
+
+    private final Load load;
+    private final LoadService service;
+    private final EffectsCheck check;
+    private final Throwable declaration;
+    private final Map<String, Operation> operations = new LinkedHashMap<>();
+    private final Draws draws;
+
+    private CheckedLoad(Load load, LoadService service, EffectsCheck check, Throwable declaration) {
+        this.load = load;
+        this.service = service;
+        this.check = check;
+        this.declaration = declaration;
+        service.countAssertionsOf(operation -> !excusesAssertionOf(operation));
+        draws = load.harness().world().draws("workload.effects");
+    }
+
+    /**
+     * Prepares the check of an open load. A learning run ends in this method, and a run that only measures the load needs no check.
+     *
+     * @param sender returns the sender of the load's current process
+     * @param restartable the servers that the test's faults can restart
+     * @param completed receives the IDs of the operations whose requests were all acknowledged
+     */
+    public static Optional<CheckedLoad> prepare(
+            Load load,
+            EffectSettings effects,
+            Supplier<RequestSender> sender,
+            List<Machine> restartable,
+            Set<String> completed) {
+        LoadService service = new LoadService(load, sender, restartable, completed);
+        Map<String, DataStore> stores = new LinkedHashMap<>(load.harness().stores());
+        stores.putAll(effects.stores());
+        checkState(
+                !stores.isEmpty(),
+                "The workload %s checks its effects, but the test has no PostgreSQL, MySQL, Kafka or HttpStub. Add its store with observing.",
+                load.name());
+        Settings settings = new Settings(
+                load.name(),
+                service.requests(),
+                stores,
+                service.sender().constants(),
+                load.harness().machines().stream().map(Machine::name).toList(),
+                effects.ignored(),
+                effects.compensated(),
+                load.settings().recoveryLimit());
+        EffectsReference reference = load.harness().effectsReference();
+        if (reference instanceof EffectsReference.Learning learning
+                && learning.workload().equals(load.name())) {
+            learning.result().accept(Learner.learn(settings, service));
+        } else if (reference instanceof EffectsReference.Checking checking) {
+            load.harness().schedule().calm();
+            return Optional.of(new CheckedLoad(
+                    load,
+                    service,
+                    new EffectsCheck(settings, service, checking.learned().apply(load.name())),
+effects.declaration()));
+        }
+        return Optional.empty();
+    }
+
+    /** Runs a new operation, or retries the failed request of an earlier one. Half of the operations stop early, because a later request could erase wrong data. */
+    public void run(String id) throws Exception {
+        Operation operation = SimThread.simulate(() -> operations.computeIfAbsent(id, Operation::new));
+        if (!operation.tail.isEmpty()) {
+            retry(operation);
+            return;
+        }
+        int all = service.requests().size();
+        int number = operations.size();
+        int length = number % 2 == 0 ? all : 1 + number / 2 % all;
+        while (operation.prefix.size() < length && operation.tail.isEmpty()) {
+            service.attempt(operation, operation.prefix.size());
+            SimThread.simulate(() -> {
+                if (check.isKnown(operation.tail.get(0))) {
+                    operation.extendPrefix();
+                }
+            });
+        }
+    }
+
+    private void retry(Operation operation) throws Exception {
+        try {
+            service.attempt(operation, operation.prefix.size());
+        } catch (Exception | AssertionError e) {
+            if (!SimThread.simulate(() -> check.isUsualForRetry(operation.tail.get(operation.tail.size() - 1)))) {
+                throw e;
+            }
+        }
+    }
+
+    /** Returns whether to retry a failed operation at once. That retry can overlap with the first attempt, unlike the one after the faults. */
+    public boolean retriesAtOnce(String id) {
+        return Objects.requireNonNull(operations.get(id)).tail.size() == 1
+                && load.harness().faultsAreActive()
+                && draws.chance(0.5);
+    }
+
+    /** An assertion may rightly fail for a repeated request, but only if it also does so without faults. */
+    private boolean excusesAssertionOf(Operation operation) {
+        return operation.tail.size() > 1
+                && operation.tail.stream().anyMatch(attempt -> !attempt.isAcknowledged() && check.isKnown(attempt));
+    }
+
+    public void race() {
+        new RequestRaces(load, service).run().forEach(operation -> operations.put(operation.id, operation));
+    }
+
+    /** Only the test's thread may call this, after the load has ended. */
+    public void finish() {
+        Harness harness = load.harness();
+        checkState(
+                load.ids().attempted().size() <= OPERATIONS_MAX,
+                "The workload %s has more than %s operations, which is too many for the check of effects. Lower its load with threads or every.",
+                load.name(),
+                OPERATIONS_MAX);
+        EffectsCheck.Result result =
+                check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
+        harness.effectsChecked(result);
+        for (Difference difference : result.differences()) {
+            harness.world().trace().attach(difference.data());
+            harness.alarms()
+                    .raise(
+                            GenericCheck.WRONG_DATA,
+                            new Alarm(difference.data().detail(), stackOf(difference.step()), null)
+                                    .identifiedBy(difference.identity()));
+        }
+        result.doubts()
+                .forEach(
+                        (step, doubt) -> harness.alarms().suspect(GenericCheck.WRONG_DATA, doubt, stackOf(step), null));
+    }
+
+    private StackTraceElement[] stackOf(int step) {
+        return Frames.firstOfUser(service.sender()
+                        .declarationOf(step)
+                        .orElse(declaration))
+                .stream()
+                .toArray(StackTraceElement[]::new);
+    }
+}

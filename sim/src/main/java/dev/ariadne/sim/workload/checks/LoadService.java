@@ -1,0 +1,182 @@
+package dev.ariadne.sim.workload.checks;
+
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.effects.Operation;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Orders;
+import dev.ariadne.sim.effects.Request;
+import dev.ariadne.sim.effects.Service;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.machine.Task;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.load.Harness;
+import dev.ariadne.sim.workload.load.Load;
+import dev.ariadne.sim.workload.load.OperationIds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Lets the test's thread send the requests of a load, on that load's machine. */
+final class LoadService implements Service {
+    private final Load load;
+    private final Harness harness;
+    private final List<Machine> restartable;
+    private final Map<String, String> idsByUuid = new HashMap<>();
+    private final Supplier<RequestSender> sender;
+    private final List<Request> requests;
+    private final Set<String> completed;
+
+    /** Selects the operations whose failed assertions count. None does while the service is being learned. */
+    private Predicate<Operation> countsAssertion = any -> false;
+
+    private int running;
+
+    /**
+     * @param sender returns the sender of the load's current process
+     * @param restartable the servers that the test's faults can restart
+     * @param completed receives the IDs of the operations whose requests were all acknowledged
+     */
+    LoadService(Load load, Supplier<RequestSender> sender, List<Machine> restartable, Set<String> completed) {
+        this.load = load;
+        this.sender = sender;
+        this.completed = completed;
+        requests = sender.get().requests();
+        this.restartable = restartable;
+        harness = load.harness();
+    }
+
+    List<Request> requests() {
+        return requests;
+    }
+
+    RequestSender sender() {
+        return sender.get();
+    }
+
+    void countAssertionsOf(Predicate<Operation> operations) {
+        countsAssertion = operations;
+    }
+
+    @Override
+    public Operation newOperation() {
+        return new Operation(load.newId());
+    }
+
+    @Override
+    public Map<String, String> idsByUuid() {
+        load.ids().attempted().stream()
+                .skip(idsByUuid.size())
+                .forEach(id -> idsByUuid.put(OperationIds.uuidOf(id), id));
+        return idsByUuid;
+    }
+
+    /** Sends a request on the current simulated thread, and adds it to the tail. */
+    void attempt(Operation operation, int step) throws Exception {
+        Attempt attempt = new Attempt(step, load.now());
+        boolean isInOrder = SimThread.simulate(() -> {
+            List<Attempt> earlier = operation.attempts();
+            operation.tail.add(attempt);
+            return !operation.isRace
+                    && earlier.size() == step
+                    && Orders.upTo(step).stream()
+                            .allMatch(i ->
+                                    earlier.get(i).step == i && earlier.get(i).isAcknowledged());
+        });
+        try {
+            sender().send(operation, attempt, isInOrder);
+        } finally {
+            SimThread.simulate(() -> {
+                long steps = operation.attempts().stream()
+                        .filter(Attempt::isAcknowledged)
+                        .map(each -> each.step)
+                        .distinct()
+                        .count();
+                if (attempt.isAcknowledged() && steps == requests.size()) {
+                    completed.add(operation.id);
+                }
+            });
+        }
+    }
+
+    /** Like {@link #attempt}, but returns the text of a failure. */
+    Optional<String> tryOnce(Operation operation, int step) {
+        try {
+            RunningProcess.runOperation(operation.id, () -> attempt(operation, step));
+            return Optional.empty();
+        } catch (AssertionError e) {
+            boolean counts = SimThread.simulate(() -> countsAssertion.test(operation));
+            if (counts && load.isTestAssertion(e) && !RunningProcess.stepsOver(e)) {
+                throw e;
+            }
+            return Optional.of(e.toString());
+        } catch (Exception e) {
+            return Optional.of(e.toString());
+        }
+    }
+
+    @Override
+    public Optional<String> advance(Operation operation, List<Integer> steps) {
+        List<String> failures = new ArrayList<>();
+        runTogether(() -> {
+            for (int i = 0; i < steps.size() && failures.isEmpty(); i++) {
+                tryOnce(operation, steps.get(i))
+                        .ifPresentOrElse(failures::add, () -> SimThread.simulate(operation::extendPrefix));
+            }
+        });
+        return failures.stream().findFirst();
+    }
+
+    @Override
+    public void send(Operation operation, List<Integer> steps) {
+        runTogether(() -> steps.forEach(step -> tryOnce(operation, step)));
+    }
+
+    /** Runs each task in a thread of the load's machine, and waits for all of them. */
+    void runTogether(Task... tasks) {
+        harness.awaitReady();
+        running = tasks.length;
+        for (int i = 0; i < tasks.length; i++) {
+            Task task = tasks[i];
+            Services.startThread(load.machine(), load.name() + "-request-" + (i + 1), () -> {
+                try {
+                    task.run();
+                } finally {
+                    running--;
+                }
+            });
+        }
+        if (!harness.poll(Recovery.ENDLESS, () -> running == 0 || !load.isOpen())) {
+            harness.alarms()
+                    .raiseFatal(
+                            GenericCheck.UNFINISHED_OPERATION,
+                            "A retried or racing operation of " + load.name() + " has been running for "
+                                    + Recovery.ENDLESS.toMinutes() + " minutes without faults.\n"
+                                    + Services.state(load.machine()));
+        }
+    }
+
+    @Override
+    public void idle(Duration time) {
+        harness.idle(time);
+    }
+
+    @Override
+    public long events() {
+        return harness.world().steps();
+    }
+
+    @Override
+    public void restart() {
+        restartable.forEach(Machine::kill);
+        restartable.forEach(Machine::start);
+        harness.awaitReady();
+    }
+}

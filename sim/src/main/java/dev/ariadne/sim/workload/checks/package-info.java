@@ -1,0 +1,15 @@
+/**
+ * The generic checks of a load.
+ *
+ * <p>Most checks implement {@code LoadCheck}, and only watch the load. {@code Recovery}, {@code RecoveryConfirmation}, {@code CapacityProbe}, {@code
+ * IdleInspection} and {@code CheckedLoad} also need operations or idle time, so each has its own phase of the run.
+ *
+ * <p>A check first decides from the run alone whether anything is unusual. Only then does it consult the {@code Reference}, which costs one more run
+ * for the whole test. Most tests need that run only for the idle inspection.
+ */
+@Internal
+@NullMarked
+package dev.ariadne.sim.workload.checks;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package dev.ariadne.sim.workload.http;
+
+import dev.ariadne.sim.thread.SimThread;
+import java.net.HttpURLConnection;
+import java.net.URI;
+
+/** Decides whether a request has reached its handler, or has ended on a login page or a maintenance page. */
+record DestinationRule(Script script, SharedSession shared, HttpSession session) {
+    boolean needsLogin(ScriptRequest request, Response response) {
+        return !request.isLogin
+                && !shared.logins.isEmpty()
+                && ((response.status() == HttpURLConnection.HTTP_UNAUTHORIZED && !request.accepts(response.status()))
+                        || endsOnLoginPage(request, response));
+    }
+
+    private boolean endsOnLoginPage(ScriptRequest request, Response response) {
+        URI requested = response.route().get(0);
+        URI page = shared.dialect.targetOf(response).orElse(response.uri());
+        String path = Redirects.pathOf(page);
+        if (path.equals(requested.getPath())) { // a rejected login returns to its form
+            return request.isLogin && response.isSeeOther() && Redirects.isLoginPage(requested, page, response.body());
+        }
+        return !script.mayEndOnLoginPage(request)
+                && (Redirects.isLoginPage(requested, page, response.body())
+                        || shared.logins.stream()
+                                .anyMatch(login -> login.isWrite()
+                                        && path.equals(session.uriOf(login, 0).getPath())));
+    }
+
+    /** Decides whether the page at the end of a redirect is the result of the request. */
+    Response check(ScriptRequest request, Response response) {
+        boolean passes = SimThread.simulate(() -> session.wouldPass(request, response));
+        if (passes && (!request.isWrite() || request.identifiesBody)) {
+            return response;
+        }
+        boolean isLoginPage = SimThread.simulate(() -> endsOnLoginPage(request, response));
+        boolean isUnusual = (isLoginPage || !Redirects.isResult(response.route().get(0), response.uri()))
+                && isUnusuallyRedirected(request);
+        if (!isUnusual && !(isLoginPage && request.isWrite())) {
+            return response;
+        }
+        String reason = isLoginPage
+                ? "That is a login page, which acknowledges nothing. Log in with asLogin(), or list the redirect in expectStatus if it means success."
+                : "The service does not usually redirect this request. Call followingRedirects(true) if that page is its result.";
+        boolean isOutage = isUnusual
+                && (isLoginPage
+                        || shared.faultsAreActive()
+                        || (Redirects.isNotice(response.uri(), response.body()) && shared.mayStillRecover()));
+        if (!passes || isOutage || request.isLogin || shared.isStrict()) {
+            return response.diverted(reason, !isLoginPage);
+        }
+        SharedSession.warn(request + " was redirected to " + Redirects.pathOf(response.uri())
+                + ", and counted as a success. " + reason);
+        return response;
+    }
+
+    private boolean isUnusuallyRedirected(ScriptRequest request) {
+        return script.followsRedirects == null
+                && (shared.defaults == null ? !request.isWrite() : shared.defaults.isDirect(request));
+    }
+}

@@ -1,0 +1,210 @@
+package dev.ariadne.sim.workload.http;
+
+import com.google.common.collect.Maps;
+import com.google.gson.JsonElement;
+import com.google.gson.Strictness;
+import dev.ariadne.sim.text.StrictJson;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.http.SessionValues.Saved;
+import dev.ariadne.sim.workload.load.OperationIds;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpHeaders;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the cookies, the saved values and the login of one operation of a script. Simulated threads may share a session. */
+final class HttpSession implements SessionValues {
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int LOGINS_MAX = 3;
+
+    /** The names of the shared values that this session must not use. */
+    final Set<String> hidden = new TreeSet<>();
+
+    /** Is null if the script leaves the choice to {@link ScriptDefaults}. */
+    @Nullable
+    CookieMode cookieMode;
+
+    private final SharedSession shared;
+    private final Script script;
+    private final String id;
+    private final Map<String, Saved> saved = new LinkedHashMap<>();
+    private CookieJar cookies;
+    private int loginGeneration;
+
+    HttpSession(SharedSession shared, String id, CookieJar cookies) {
+        this.shared = shared;
+        this.id = id;
+        this.cookies = cookies;
+        script = shared.script;
+        cookieMode = script.cookies;
+        loginGeneration = shared.generation;
+    }
+
+    static String wordOf(String id) {
+        return id.replaceAll("[^\\p{L}\\p{N}]", "");
+    }
+
+    /** Forgets the operation's own cookies and saved values. */
+    void reset() {
+        SimThread.simulate(() -> {
+            cookies = new CookieJar();
+            saved.clear();
+        });
+    }
+
+    @Override
+    public void save(String name, Saved value) {
+        saved.put(name, shared.dialect.checksRedirects() ? value : new Saved(value.text(), null));
+    }
+
+    /** Makes the saved values visible to all operations. */
+    void share() {
+        SimThread.simulate(() -> shared.saved.putAll(saved));
+    }
+
+    /** Returns a copy of the values that this operation has saved. */
+    Map<String, String> savedValues() {
+        return textsOf(saved);
+    }
+
+    static Map<String, String> textsOf(Map<String, Saved> values) {
+        return SimThread.simulate(() -> new LinkedHashMap<>(Maps.transformValues(values, Saved::text)));
+    }
+
+    private Map<String, Saved> visible() {
+        Map<String, Saved> all = new LinkedHashMap<>(shared.saved);
+        all.keySet().removeAll(hidden);
+        all.putAll(saved);
+        return all;
+    }
+
+    @Override
+    public Placeholders placeholders() {
+        return SimThread.simulate(() -> {
+            Map<String, String> builtIn = Map.of(
+                    Placeholders.ID, id, Placeholders.UUID, OperationIds.uuidOf(id), Placeholders.WORD, wordOf(id));
+            return new Placeholders(
+                    new TreeMap<>(Maps.filterKeys(
+                            builtIn,
+                            name -> !script.names.contains(name)
+                                    && !shared.dialect.literalNames().contains(name))),
+                    textsOf(visible()));
+        });
+    }
+
+    @Override
+    public String fill(String template) {
+        return SimThread.simulate(() -> placeholders().text(template));
+    }
+
+    boolean hasSaved(Set<String> names) {
+        return SimThread.simulate(() -> visible().keySet().containsAll(names));
+    }
+
+    boolean hasCookies() {
+        return hasOwnCookies() || !shared.cookies.all().isEmpty();
+    }
+
+    boolean hasOwnCookies() {
+        return !cookies.all().isEmpty();
+    }
+
+    /** Returns a text that is equal for two sessions if they would send the same request. */
+    String keyOf(ScriptRequest request) {
+        return request.method + " " + uriOf(request, 0)
+                + fill(" " + request.body + " " + script.headers + " " + request.headers) + cookies.all();
+    }
+
+    @Override
+    public Optional<JsonElement> jsonOf(Response response) {
+        // Some services prefix their JSON, so that a browser cannot run it as a script.
+        Optional<JsonElement> strict = StrictJson.parse(response.body().replaceFirst("^\\)]}',?\n", ""));
+        if (strict.isPresent() || (shared.isStrict() && shared.dialect.validatesJson())) {
+            return strict;
+        }
+        Optional<JsonElement> lenient = StrictJson.parse(response.body(), Strictness.LENIENT)
+                .filter(value -> value.isJsonObject() || value.isJsonArray());
+        lenient.ifPresent(any -> SharedSession.warn(
+                "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response."));
+        return lenient;
+    }
+
+    /**
+     * Sends a request, and follows the redirects that the request does not expect. If the shared login has expired, repeats the login and the request.
+     *
+     * @param instance selects one of the script's URLs, modulo their number
+     */
+    Response send(ScriptRequest request, int instance) throws IOException, InterruptedException {
+        HttpTransport transport = new HttpTransport(script, shared, this);
+        DestinationRule rule = new DestinationRule(script, shared, this);
+        boolean mayLogIn = true;
+        for (int attempt = 1; ; attempt++) {
+            int generation = shared.generation;
+            if (loginGeneration != generation && !request.isShared) {
+                cookies.remove(shared.cookies.all()); // the login page may have begun an anonymous session
+                loginGeneration = generation;
+            }
+            Response response = transport.send(request, instance);
+            if (!SimThread.simulate(() -> rule.needsLogin(request, response))) {
+                return !shared.dialect.checksRedirects() || !response.isRedirected()
+                        ? response
+                        : rule.check(request, response);
+            } else if (!mayLogIn) {
+                return response.diverted(
+                        "The service still demands a login, although the script has just repeated its login.", true);
+            }
+            mayLogIn = !shared.logInAgain(generation, instance) && attempt < LOGINS_MAX;
+            if (response.isSeeOther()
+                    && Redirects.isResult(
+                            response.route().get(0), response.route().get(1))
+                    && !Redirects.isLoginPath(Redirects.pathOf(response.route().get(1)))) {
+                return response.diverted("The login expired after the request, which may have taken effect.", true);
+            }
+        }
+    }
+
+    /** Checks a response without saving its values. */
+    boolean wouldPass(ScriptRequest request, Response response) {
+        HttpSession copy = new HttpSession(shared, id, cookies);
+        copy.saved.putAll(saved);
+        copy.hidden.addAll(hidden);
+        return request.check(response, copy).isEmpty();
+    }
+
+    URI uriOf(ScriptRequest request, int instance) {
+        String path = placeholders().path(request.path);
+        if (request.path.startsWith("/")) {
+            return URI.create(script.urlOf(instance) + path);
+        }
+        URI base = Placeholders.namesIn(request.path).stream()
+                .findFirst()
+                .map(visible()::get)
+                .map(Saved::base)
+                .orElse(URI.create(script.base + "/"));
+        return script.onInstance(Redirects.resolve(base, path), instance);
+    }
+
+    List<String> cookiesFor(URI uri, Supplier<CookieMode> choice, boolean isTrusted) throws IOException {
+        CookieMode mode = hasCookies() ? choice.get() : CookieMode.NONE;
+        if (mode == CookieMode.ALL && !isTrusted) {
+            mode = CookieMode.SCOPED;
+        }
+        return CookieJar.merge(cookies.get(uri, mode), shared.cookies.get(uri, mode));
+    }
+
+    void keepCookies(URI scope, HttpHeaders headers) throws IOException {
+        for (String header : headers.allValues("set-cookie")) {
+            cookies.put(scope, header, shared.dialect.choosesCookies());
+        }
+    }
+}

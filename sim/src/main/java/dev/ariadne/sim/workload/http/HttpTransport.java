@@ -1,0 +1,187 @@
+package dev.ariadne.sim.workload.http;
+
+import com.google.common.base.Splitter;
+import dev.ariadne.sim.thread.SimThread;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** Sends one request of a session, follows its redirects, and chooses the cookies and credentials for each origin. */
+record HttpTransport(Script script, SharedSession shared, HttpSession session) {
+    private static final int REDIRECTS_MAX = 10;
+
+    Response send(ScriptRequest request, int instance) throws IOException, InterruptedException {
+        CookieMode chosen = session.cookieMode;
+        ScriptDefaults defaults = shared.defaults;
+        if (chosen != null || !shared.dialect.choosesCookies()) {
+            return follow(request, instance, () -> chosen == null ? CookieMode.ALL : chosen);
+        } else if (defaults != null && !request.isShared) {
+            return follow(request, instance, defaults::cookies);
+        }
+        // No trial covers this request. A forbidden request has had no effect, so it can be repeated with fewer
+        // cookies.
+        boolean hadCookies = session.hasCookies();
+        Response first = follow(request, instance, () -> CookieMode.ALL);
+        if (hadCookies
+                && first.status() == HttpURLConnection.HTTP_FORBIDDEN
+                && !first.isSeeOther()
+                && !request.accepts(first.status())) {
+            for (CookieMode mode : List.of(CookieMode.SCOPED, CookieMode.NONE)) {
+                Response response = follow(request, instance, () -> mode);
+                if (response.status() != first.status()) {
+                    return response;
+                }
+            }
+        }
+        return first;
+    }
+
+    private Response follow(ScriptRequest request, int instance, Supplier<CookieMode> mode)
+            throws IOException, InterruptedException {
+        String name = SimThread.simulate(
+                () -> request.method + " " + session.placeholders().path(request.path));
+        URI uri = SimThread.simulate(() -> session.uriOf(request, instance));
+        String origin = Redirects.originOf(uri);
+        List<URI> route = new ArrayList<>();
+        boolean isSeeOther = false;
+        while (true) {
+            route.add(uri);
+            String current = Redirects.originOf(uri);
+            boolean isTrusted = !shared.dialect.checksRedirects()
+                    || current.equals(origin)
+                    || script.isInstance(uri)
+                    || SimThread.simulate(() -> shared.adoptedOrigins.contains(current));
+            URI scope = script.onInstance(uri, 0);
+            HttpRequest built = build(request, uri, isSeeOther, isTrusted, session.cookiesFor(scope, mode, isTrusted));
+            HttpResponse<String> received = await(shared.client.sendAsync(built, HttpResponse.BodyHandlers.ofString()));
+            int status = received.statusCode();
+            String remark = isTrusted ? "" : " (without credentials, because HttpScript.to does not list that origin)";
+            Response response = new Response(
+                    route.size() == 1 ? name : name + ", redirected to " + uri + remark + ",",
+                    status,
+                    received.headers(),
+                    received.body(),
+                    List.copyOf(route),
+                    isSeeOther,
+                    null);
+            if (!isTrusted && demandsCredentials(request, response)) {
+                SimThread.simulate(() -> shared.adoptedOrigins.add(current));
+                shared.reportGap(
+                        current,
+                        "sent its credentials to " + current
+                                + ", which demanded them after a redirect. List all instances in HttpScript.to(url, otherUrls...)");
+                route.remove(route.size() - 1);
+                continue;
+            }
+            if (shared.dialect.cookies() != Dialect.CookieRule.IGNORED) {
+                session.keepCookies(scope, received.headers());
+            }
+            boolean follows = shared.dialect.redirects() != Dialect.RedirectRule.IGNORED
+                    && !Boolean.FALSE.equals(script.followsRedirects);
+            Optional<URI> target = request.accepts(status) || !follows
+                    ? Optional.empty()
+                    : shared.dialect.targetOf(response);
+            if (target.isEmpty()) {
+                return response;
+            } else if (route.size() > REDIRECTS_MAX) {
+                // During an election, two nodes may each name the other as the leader.
+                throw new IOException(name + " was redirected more than " + REDIRECTS_MAX + " times.");
+            }
+            isSeeOther |= status == 303 || (status < 303 && request.method.equals("POST"));
+            uri = target.get();
+        }
+    }
+
+    /** Only a script in the form of version 0.5, which sent credentials everywhere, may rely on such a demand. */
+    private boolean demandsCredentials(ScriptRequest request, Response response) {
+        int status = response.status();
+        boolean hasNoEffect = status / 100 == 4 || (status / 100 == 2 && (!request.isWrite() || response.isSeeOther()));
+        boolean isWrong = hasNoEffect
+                ? !response.isTemporary() && !SimThread.simulate(() -> session.wouldPass(request, response))
+                : !request.accepts(status) && redirectsToLogin(request, response);
+        return isWrong
+                && script.sharedRequests.isEmpty()
+                && script.urls.size() == 1
+                && script.followsRedirects == null
+                && (session.hasCookies()
+                        || Redirects.isCredential(script.headers.keySet() + " " + request.headers.keySet()));
+    }
+
+    private boolean redirectsToLogin(ScriptRequest request, Response response) {
+        return !script.mayEndOnLoginPage(request)
+                && shared.dialect.targetOf(response)
+                        .filter(target -> Redirects.leadsToLogin(response.uri(), target))
+                        .isPresent();
+    }
+
+    private HttpRequest build(
+            ScriptRequest request, URI uri, boolean isSeeOther, boolean isTrusted, List<String> pairs) {
+        Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, pairs));
+        HttpRequest.Builder builder = HttpRequest.newBuilder(uri);
+        if (isSeeOther || request.body.isEmpty()) {
+            boolean becomesGet = isSeeOther && (!shared.dialect.checksRedirects() || !request.method.equals("HEAD"));
+            builder.method(becomesGet ? "GET" : request.method, BodyPublishers.noBody());
+        } else {
+            String type = headers.getOrDefault("content-type", "application/json");
+            String body = SimThread.simulate(() -> shared.dialect.escapesValues()
+                    ? session.placeholders().body(request.body, type)
+                    : session.fill(request.body));
+            builder.method(request.method, BodyPublishers.ofString(body)).setHeader("content-type", type);
+        }
+        headers.forEach(builder::setHeader);
+        return builder.build();
+    }
+
+    private Map<String, String> headersOf(ScriptRequest request, boolean isTrusted, List<String> pairs) {
+        Placeholders values = session.placeholders();
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        script.headers.forEach((name, value) -> {
+            if (Placeholders.namesIn(value).stream()
+                    .filter(script.names::contains)
+                    .allMatch(values.saved()::containsKey)) {
+                headers.put(name, values.header(value));
+            }
+        });
+        request.headers.forEach((name, value) -> headers.put(name, values.header(value)));
+        headers.keySet().removeIf(name -> !isTrusted && Redirects.isCredential(name));
+        if (!pairs.isEmpty()) {
+            String explicit = headers.remove("cookie");
+            boolean expectsRejection =
+                    !request.statuses.isEmpty() && request.statuses.stream().allMatch(status -> status >= 400);
+            if (explicit != null && (!shared.dialect.choosesCookies() || explicit.isEmpty() || expectsRejection)) {
+                headers.put("cookie", explicit);
+            } else {
+                List<String> preferred = explicit == null
+                        ? List.of()
+                        : Splitter.on(';').trimResults().omitEmptyStrings().splitToList(explicit);
+                headers.put("cookie", String.join("; ", CookieJar.merge(preferred, pairs)));
+            }
+        }
+        return headers;
+    }
+
+    /** The timeout of a request would not cover the body of its response. */
+    private static <T> T await(CompletableFuture<T> response) throws IOException, InterruptedException {
+        try {
+            return response.get(HttpSession.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } catch (TimeoutException e) {
+            response.cancel(true);
+            throw new IOException("No response within " + HttpSession.TIMEOUT.toSeconds() + " s.", e);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.ariadne.sim.workload.http;
+
+import com.google.common.base.Ascii;
+import java.net.URI;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Resolves the targets of redirects, and recognizes the kinds of pages to which they lead. */
+final class Redirects {
+    static final Set<Integer> STATUSES = Set.of(301, 302, 303, 307, 308);
+
+    private static final String LOGIN = "(log|sign)[-_ ]?(in|on)";
+    private static final Pattern LOGIN_PATH = Pattern.compile("(?i)([/_-]" + LOGIN
+            + "([-_]?(form|page))?|/(sso|auth|authorize|authenticate|sessions?/new))(\\.\\w+)?/?([;?].*)?$");
+    private static final Pattern LOGIN_TITLE = Pattern.compile("(?i)<(title|h1)[^>]*>[^<]*\\b" + LOGIN + "\\b");
+    private static final Pattern PASSWORD_FIELD = Pattern.compile("(?i)<input[^>]*type=[\"']?password");
+    private static final Pattern ACCOUNT_ACTION =
+            Pattern.compile("(?i)((?<![a-z])(log|sign)[-_]?(out|off|up)|/regist(er|ration)|password)(?![a-z])");
+    private static final Pattern NOTICE = Pattern.compile(
+            "(?i)maintenance|unavailable|offline|starting|warming|busy|/error|sorry|try again|back soon");
+    private static final Pattern CREDENTIAL =
+            Pattern.compile("(?i)auth(?!or(?!i[sz]))|cookie|token|secret|password|session|api[-_]?key");
+
+    private Redirects() {}
+
+    /** Follows RFC 3986. {@code URI.resolve} follows its predecessor, which differs for an empty path and for surplus "..". */
+    static URI resolve(URI base, String reference) {
+        if (reference.isEmpty() || reference.startsWith("?")) {
+            return URI.create(base.toString().replaceFirst(reference.isEmpty() ? "#.*" : "[?#].*", "") + reference);
+        }
+        return URI.create(base.resolve(reference.replace(" ", "%20"))
+                .toString()
+                .replaceFirst("^(\\w+://[^/]*)(/\\.\\.?(?=/))+", "$1"));
+    }
+
+    static String originOf(URI uri) {
+        int defaultPort = "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
+        return Ascii.toLowerCase(uri.getScheme() + "://" + uri.getHost()) + ":"
+                + (uri.getPort() < 0 ? defaultPort : uri.getPort());
+    }
+
+    static boolean isNotice(URI page, String body) {
+        return NOTICE.matcher(pathOf(page) + " " + body.replaceAll("<[^>]*>", ""))
+                .find();
+    }
+
+    static boolean isCredential(String header) {
+        return CREDENTIAL.matcher(header).find();
+    }
+
+    static boolean isLoginPath(String path) {
+        return LOGIN_PATH.matcher(path).find();
+    }
+
+    /** Recognizes a redirect to a login page before the client follows it, by its path or by a parameter that leads back to the request. */
+    static boolean leadsToLogin(URI requested, URI target) {
+        String leadsBack = "(?i)(.*&)?(next|continue|goto|service|(return|redirect)\\w*)=[^&]*"
+                + Pattern.quote(pathOf(requested)) + ".*";
+        return !isLoginPath(pathOf(requested))
+                && (isLoginPath(pathOf(target))
+                        || Objects.toString(target.getQuery(), "").matches(leadsBack));
+    }
+
+    /** A password field alone is not enough, because the page of an account has one too. */
+    static boolean isLoginPage(URI requested, URI page, String body) {
+        boolean leadsBack = Objects.toString(page.getQuery(), "").contains(requested.getPath());
+        return isLoginPath(pathOf(page))
+                || (PASSWORD_FIELD.matcher(body).find()
+                        && (leadsBack || LOGIN_TITLE.matcher(body).find()));
+    }
+
+    /** Returns whether a successful request for this path normally ends on the login page, as a logout does. */
+    static boolean isAccountAction(String path) {
+        return ACCOUNT_ACTION.matcher(path).find();
+    }
+
+    /** Returns whether a page is the requested resource, a part of it, or an entity with an ID, as opposed to a notice for all clients. */
+    static boolean isResult(URI requested, URI page) {
+        String path = pathOf(page);
+        return path.equals(requested.getPath())
+                || path.startsWith(requested.getPath() + "/")
+                || path.matches(".*/[^/.]*\\d[^/.]*/?");
+    }
+
+    static String pathOf(URI uri) {
+        return Objects.toString(uri.getPath(), "");
+    }
+}

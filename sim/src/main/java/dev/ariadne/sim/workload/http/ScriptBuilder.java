@@ -1,0 +1,254 @@
+package dev.ariadne.sim.workload.http;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
+import com.google.gson.JsonElement;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.text.StrictJson;
+import dev.ariadne.sim.workload.http.SessionValues.Saved;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the calls of an {@code HttpScript}, and collects them in a {@link Script}. That class documents the methods. */
+public final class ScriptBuilder {
+    final Script script;
+
+    public ScriptBuilder(List<String> urls) {
+        script = new Script(urls.stream().map(ScriptBuilder::checkUrl).toList());
+    }
+
+    private static String checkUrl(String baseUrl) {
+        checkArgument(
+                baseUrl.matches("https?://[^/\\s]+(/\\S*)?"),
+                "HttpScript.to needs a URL such as http://shop:8080, but got \"%s\".",
+                baseUrl);
+        return baseUrl.replaceFirst("/$", "");
+    }
+
+    /** Returns whether the script checks its writes at the end of the run. */
+    public boolean hasFinalRequests() {
+        return script.isDurable;
+    }
+
+    public void usingAllPlaceholders() {
+        script.usesAllPlaceholders = true;
+    }
+
+    public void cookies(@Nullable CookieMode mode) {
+        script.cookies = mode;
+    }
+
+    public void followingRedirects(boolean follows) {
+        script.followsRedirects = follows;
+    }
+
+    public void header(String name, String value) {
+        script.headers.put(Ascii.toLowerCase(name), value);
+    }
+
+    public void request(String method, String path, String body) {
+        checkArgument(
+                path.startsWith("/")
+                        || (path.startsWith("{")
+                                && Placeholders.BUILT_IN.stream()
+                                        .noneMatch(name ->
+                                                !script.names.contains(name) && path.startsWith("{" + name + "}"))),
+                "The path of a request must begin with a slash, but is \"%s\".",
+                path);
+        checkPlaceholders(path);
+        ScriptRequest request = new ScriptRequest(method, path, body);
+        script.declared.add(request);
+        (script.isDurable ? script.finalRequests : script.requests).add(request);
+    }
+
+    public void once() {
+        previous("once");
+        share("once", request -> true);
+    }
+
+    public void asLogin() {
+        previous("asLogin").isLogin = true;
+        share("asLogin", request -> request.isLogin);
+    }
+
+    public void withHeader(String name, String value) {
+        checkPlaceholders(value);
+        previous("withHeader").headers.put(name, value);
+    }
+
+    public void expectStatus(int status, int... alternatives) {
+        for (int each : Ints.concat(new int[] {status}, alternatives)) {
+            checkArgument(each >= 200 && each <= 599, "A status must be from 200 to 599, but is %s.", each);
+            previous("expectStatus").statuses.add(each);
+        }
+    }
+
+    public void expect(String text) {
+        noteExpected("expect", text, !text.isEmpty());
+        check(
+                "expect",
+                (response, session) -> unless(
+                        session.placeholders().count(text, response.body()) > 0,
+                        "does not contain \"" + session.fill(text) + "\""));
+    }
+
+    public void expectCount(String text, int count) {
+        checkArgument(
+                !text.isEmpty() && count >= 0,
+                "HttpScript.expectCount needs a text and a count of at least 0, but got \"%s\" and %s.",
+                text,
+                count);
+        checkPlaceholders(text);
+        noteExpected("expectCount", text, count > 0);
+        check("expectCount", (response, session) -> {
+            long actual = session.placeholders().count(text, response.body());
+            return unless(
+                    actual == count,
+                    "contains \"" + session.fill(text) + "\" " + (actual == 1 ? "once" : actual + " times")
+                            + " instead of " + count);
+        });
+    }
+
+    public void expectJson(String pointer, String value) {
+        checkPointer(pointer);
+        noteExpected("expectJson", value, true);
+        check("expectJson", (response, session) -> {
+            Optional<JsonElement> document = session.jsonOf(response);
+            if (document.isEmpty()) {
+                return Optional.of("has no value at " + pointer + ", because it is not valid JSON");
+            }
+            Optional<JsonElement> actual = StrictJson.at(document.get(), pointer);
+            Optional<JsonElement> literal = session.placeholders().jsonLiteral(value);
+            String text = session.fill(value);
+            // As in version 0.5, pretty-printed JSON also matches a string with the same text.
+            boolean requiresType = literal.isPresent() && value.matches("[^\\s{](.*\\S)?|\\{(\".*)?}");
+            boolean isEqual =
+                    (literal.isPresent() && actual.isPresent() && StrictJson.areEqual(actual.get(), literal.get()))
+                            || (!requiresType
+                                    && actual.flatMap(StrictJson::text).equals(Optional.of(text)));
+            return unless(
+                    isEqual,
+                    "has " + actual.map(Object::toString).orElse("no value") + " at " + pointer + " instead of "
+                            + literal.map(Object::toString).orElse("\"" + text + "\""));
+        });
+    }
+
+    public void saveBody(String name) {
+        save(
+                "saveBody",
+                name,
+                "body",
+                (response, session) -> Optional.of(new Saved(response.body().strip(), null)));
+    }
+
+    public void saveJson(String name, String pointer) {
+        checkPointer(pointer);
+        previous("saveJson").identifiesBody = true;
+        save(
+                "saveJson",
+                name,
+                "value at " + pointer + " in valid JSON",
+                (response, session) -> session.jsonOf(response)
+                        .flatMap(document -> StrictJson.at(document, pointer))
+                        .flatMap(StrictJson::text)
+                        .map(text -> new Saved(text, null)));
+    }
+
+    public void saveHeader(String name, String header) {
+        boolean isLocation = header.matches("(?i)(content-)?location");
+        save(
+                "saveHeader",
+                name,
+                "header " + header,
+                (response, session) -> response.headers()
+                        .firstValue(header)
+                        .map(text -> new Saved(text, isLocation ? response.uri() : null)));
+    }
+
+    public void eventually() {
+        previous("eventually").isEventual = true;
+    }
+
+    public void afterRecovery() {
+        checkState(!script.isDurable, "A script can have only one call of afterRecovery or afterPowerLoss.");
+        script.isDurable = true;
+        script.namesOfOperation.addAll(script.names);
+    }
+
+    public void afterPowerLoss(Machine server, Machine... others) {
+        script.losingPower.addAll(Lists.asList(server, others));
+        afterRecovery();
+    }
+
+    private void share(String method, Predicate<ScriptRequest> isShared) {
+        checkState(!script.isDurable, "HttpScript.%s must precede afterRecovery and afterPowerLoss.", method);
+        script.requests.forEach(request -> request.isShared = isShared.test(request));
+        script.requests.removeIf(isShared);
+        script.sharedRequests.clear();
+        script.declared.stream().filter(request -> request.isShared).forEach(script.sharedRequests::add);
+    }
+
+    private void noteExpected(String method, String text, boolean identifiesBody) {
+        previous(method).expected.add(text);
+        previous(method).identifiesBody |= identifiesBody;
+    }
+
+    private void save(
+            String method, String name, String part, BiFunction<Response, SessionValues, Optional<Saved>> read) {
+        checkArgument(
+                name.matches("\\w+") && !name.equals(Placeholders.ID),
+                "The name of a saved value must be a word other than id, but is \"%s\".",
+                name);
+        checkArgument(
+                script.names.contains(name)
+                        || script.declared.stream().noneMatch(request -> request.path.contains("{" + name + "}")),
+                "An earlier path uses the built-in {%s}. Save the value under another name.",
+                name);
+        script.names.add(name);
+        previous(method).saves().add(name);
+        check(method, (response, session) -> {
+            Optional<Saved> value =
+                    read.apply(response, session).filter(found -> !found.text().isEmpty());
+            value.ifPresent(found -> session.save(name, found));
+            return unless(value.isPresent(), "has no " + part);
+        });
+    }
+
+    private void check(String method, BiFunction<Response, SessionValues, Optional<String>> mismatch) {
+        script.hasOtherChecks |= !method.equals("expect");
+        previous(method).checks.add(new ScriptRequest.Check(mismatch, new Throwable()));
+    }
+
+    private static Optional<String> unless(boolean isRight, String mismatch) {
+        return isRight ? Optional.empty() : Optional.of(mismatch);
+    }
+
+    private ScriptRequest previous(String method) {
+        List<ScriptRequest> section = script.isDurable ? script.finalRequests : script.declared;
+        checkState(!section.isEmpty(), "HttpScript.%s must follow a request.", method);
+        return section.get(section.size() - 1);
+    }
+
+    private void checkPlaceholders(String text) {
+        for (String name : Placeholders.namesIn(text)) {
+            script.requiredNames.add(name);
+            checkArgument(
+                    script.names.contains(name) || Placeholders.BUILT_IN.contains(name),
+                    "\"%s\" uses {%s}, but no earlier request saves that value.",
+                    text,
+                    name);
+        }
+    }
+
+    private static void checkPointer(String pointer) {
+        checkArgument(
+                pointer.startsWith("/"), "A JSON Pointer must begin with a slash, as in /id, but is \"%s\".", pointer);
+    }
+}

@@ -1,0 +1,436 @@
+package dev.ariadne.sim.workload.http;
+
+import static com.google.common.base.Preconditions.checkState;
+import static dev.ariadne.sim.workload.http.SharedSession.warn;
+
+import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.checks.RequestSender;
+import dev.ariadne.sim.workload.http.Dialect.MissingData;
+import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
+import dev.ariadne.sim.workload.load.Load;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a script, and decides whether a response is a success, an ordinary failure ({@code IOException}) or wrong ({@code
+ * AssertionError}). Times are nanoseconds.
+ *
+ * <p>A 404 after an acknowledged write needs care if the test has not asserted the status, because a correct service may be eventually consistent,
+ * or may keep its data only in memory. The runner warns, and the read becomes <em>pending</em>: a retry and the final check repeat the read, but not
+ * the write that would hide the loss. The 404 is wrong once it has outlasted the faults by minutes. A restart excuses it, and so does a fault that may have delayed the read until the data expired, unless the
+ * script has final requests, which declare that its writes are durable.
+ */
+public final class ScriptRunner {
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final long POLL_MILLIS = 250;
+    private static final long FINAL_POLL_MILLIS_MAX = 8_000;
+
+    /** Data that is missing this soon after the start of its operation cannot have expired. */
+    private static final long EXPIRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
+
+    final Script script;
+    private final Context context;
+    private final SharedSession shared;
+    private final Map<String, Progress> operations = new LinkedHashMap<>();
+
+    /** The responses of the current final check since its last write. All operations can share one response for a listing. */
+    private final Map<String, Response> finalResponses = new LinkedHashMap<>();
+
+    /**
+     * The facts about the run that a verdict needs.
+     *
+     * @param starts counts the starts of the processes of all machines
+     * @param patience the time without faults after which a pending read is wrong
+     * @param load is null if the test has opened the script itself
+     */
+    record Context(
+            LongSupplier clock,
+            BooleanSupplier faultsAreActive,
+            LongSupplier starts,
+            Duration patience,
+            @Nullable Load load) {
+        /** For a script that the test opens itself. */
+        static final Context UNKNOWN = new Context(() -> 0, () -> true, () -> 0, Duration.ZERO, null);
+
+        static Context of(Load load) {
+            return new Context(
+                    load::now,
+                    load.harness()::faultsAreActive,
+                    () -> load.harness().machines().stream()
+                            .mapToLong(Services::incarnation)
+                            .sum(),
+                    // A lost write must be reported as such before its retries exhaust the limit of the recovery.
+                    Duration.ofMillis(load.settings().recoveryLimit().toMillis() * 3 / 4),
+                    load);
+        }
+    }
+
+    /** The state of one operation, which lasts across its retries. */
+    private static final class Progress {
+        final HttpSession session;
+
+        /** The index of the next request, and the highest index that any attempt has sent. */
+        int next;
+
+        int furthest = -1;
+        long startsBefore;
+        long startedAt;
+        boolean mustStartOver;
+        boolean isPending;
+        long pendingSince;
+
+        /** The last acknowledged write of this attempt. */
+        @Nullable
+        Response write;
+
+        /** The last outage of the current final request. A rate limit does not count, because the final check has no pauses. */
+        @Nullable
+        IOException outage;
+
+        @Nullable
+        Response last;
+
+        /** Selects the instance for the next request. */
+        int instance;
+
+        Progress(HttpSession session, int instance) {
+            this.instance = instance;
+            this.session = session;
+        }
+    }
+
+    /** Sends the requests that precede the load. */
+    ScriptRunner(Script script, Dialect dialect, Context context, boolean checksEffects) {
+        this.script = script;
+        this.context = context;
+        shared = new SharedSession(script, dialect, context.load, checksEffects);
+        try {
+            shared.setUp();
+            shared.chooseDefaults();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("The setup of the script for " + script.base + " was interrupted.", e);
+        }
+    }
+
+    /** Opens a script for a test that calls it from its own operation. */
+    public static ScriptRunner withoutLoad(ScriptBuilder builder) {
+        Script script = builder.script;
+        checkState(
+                !script.isDurable && script.requests.stream().noneMatch(request -> request.isEventual),
+                "A script with eventually, afterRecovery or afterPowerLoss must be passed directly to sim.workload.");
+        script.checkComplete();
+        Dialect dialect = SimThread.simulate(() -> Dialect.withoutLoad(script));
+        return new ScriptRunner(script, dialect, Context.UNKNOWN, /* checksEffects= */ false);
+    }
+
+    public RequestSender sender() {
+        return new ScriptSender(this);
+    }
+
+    /** Sends the final requests and decides the pending reads. Only the test's thread may call this, after the load has ended. */
+    public void runFinalRequests(Load load) {
+        new FinalRequests(load, this).run();
+    }
+
+    HttpSession sessionOf(String id) {
+        return progressOf(id).session;
+    }
+
+    /** Returns a copy of the values that the logins and the requests of {@code HttpScript.once} have saved. */
+    Map<String, String> sharedValues() {
+        return HttpSession.textsOf(shared.saved);
+    }
+
+    /** Sends only the next request of an operation, and passes its last response to the listener. */
+    void sendInOrder(String id, int step, Consumer<Response> listener) throws IOException, InterruptedException {
+        Progress progress = progressOf(id);
+        progress.next = step;
+        progress.last = null;
+        try {
+            sendNext(progress);
+            progress.next++;
+        } catch (AssertionError e) {
+            progress.mustStartOver = true; // the final check would report the same bug again
+            throw e;
+        } finally {
+            Optional.ofNullable(progress.last).ifPresent(listener);
+        }
+    }
+
+    /** Sends a request without checking its response. */
+    Response sendOutOfOrder(String id, int step) throws IOException, InterruptedException {
+        Progress progress = progressOf(id);
+        return progress.session.send(script.requests.get(step), progress.instance++);
+    }
+
+    /** Records the success of a request of {@link #sendOutOfOrder}, so that the final requests can check its operation. */
+    void acknowledged(String id, int step) {
+        Progress progress = progressOf(id);
+        if (progress.next == step) {
+            progress.next++;
+            progress.isPending = false;
+            progress.mustStartOver = false;
+        }
+    }
+
+    private Progress progressOf(String id) {
+        return SimThread.simulate(
+                () -> operations.computeIfAbsent(id, any -> new Progress(newSession(id), operations.size())));
+    }
+
+    private HttpSession newSession(String id) {
+        return new HttpSession(shared, id, new CookieJar());
+    }
+
+    /** Runs an operation, or continues it after a failure. */
+    public void run(String id) throws IOException, InterruptedException {
+        Progress progress = progressOf(id);
+        if (SimThread.simulate(context.faultsAreActive::getAsBoolean)) {
+            progress.pendingSince = now();
+        }
+        if (progress.next == 0 || progress.mustStartOver || !(script.isDurable || progress.isPending)) {
+            progress.next = 0;
+            progress.write = null;
+            progress.mustStartOver = false;
+            progress.startsBefore = SimThread.simulate(context.starts::getAsLong);
+            progress.startedAt = now();
+            progress.session.reset();
+        }
+        try {
+            for (; progress.next < script.requests.size(); progress.next++) {
+                sendNext(progress);
+            }
+        } catch (AssertionError e) {
+            SimThread.simulate(() -> operations.remove(id)); // the final check would report the same bug again
+            throw e;
+        }
+    }
+
+    private void sendNext(Progress progress) throws IOException, InterruptedException {
+        ScriptRequest request = script.requests.get(progress.next);
+        boolean isRepeated =
+                progress.furthest >= progress.next && shared.dialect.missingData() != MissingData.ORDINARY_FAILURE;
+        progress.furthest = Math.max(progress.furthest, progress.next);
+        long deadline = now() + HttpSession.TIMEOUT.toNanos();
+        while (true) {
+            Response response = send(request, progress);
+            Optional<Mismatch> mismatch = request.check(response, progress.session);
+            if (mismatch.isEmpty() || (isRepeated && request.isDelete() && response.isNotFound())) {
+                succeeded(request, response, progress);
+                return;
+            } else if (!request.isEventual) {
+                throw rejected(request, response, mismatch.get(), progress);
+            } else if (now() >= deadline) {
+                throw pending(response, mismatch.get(), progress);
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Throws if the service is unavailable. */
+    private static Response send(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
+        Response response;
+        try {
+            response = progress.session.send(request, progress.instance++);
+            progress.last = response;
+        } catch (IOException e) {
+            progress.outage = e;
+            throw e;
+        }
+        if (response.isTemporary() && !request.accepts(response.status())) {
+            IOException outage = new IOException(response.toString());
+            if (response.status() != TOO_MANY_REQUESTS) {
+                progress.outage = outage;
+            }
+            throw outage;
+        }
+        return response;
+    }
+
+    private void succeeded(ScriptRequest request, Response response, Progress progress) {
+        progress.isPending = false;
+        if (request.isWrite()) {
+            progress.write = response;
+        } else if (request.method.equals("GET")
+                && response.status() == 200
+                && response.body().isEmpty()
+                && request.checks.isEmpty()
+                && mustExist(request, progress)) {
+            warn(
+                    request
+                            + " returned 200 with an empty body after an acknowledged write. Check the body with expect, or allow any body with expect(\"\").");
+        }
+    }
+
+    /** Throws the assertion if a response is wrong. Otherwise returns the exception of an ordinary failure. */
+    private IOException rejected(ScriptRequest request, Response response, Mismatch mismatch, Progress progress) {
+        if (response.diversion() == null && (!request.statuses.isEmpty() || request.accepts(response.status()))) {
+            throw mismatch.toAssertion("");
+        }
+        if (response.isNotFound() && ((request.isWrite() && response.isSeeOther()) || mustExist(request, progress))) {
+            Response write = progress.write;
+            Mismatch loss = new Mismatch(
+                    response + ", although the service had acknowledged "
+                            + (write == null || response.isSeeOther() ? "the write" : write.request()) + ".",
+                    request.declaration);
+            if (write == null || write.status() != HttpURLConnection.HTTP_ACCEPTED) {
+                if (script.isDurable) {
+                    throw loss.toAssertion("");
+                }
+                warn(
+                        request + " returned " + response.status() + " after an acknowledged write."
+                                + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
+            }
+            boolean mayHaveExpired = !progress.isPending
+                    && (now() - progress.startedAt >= EXPIRY_NANOS_MIN || hasDateAdvancedSince(progress.startedAt))
+                    && hasHadFault();
+            boolean mayHaveForgotten = !script.isDurable
+                    && (SimThread.simulate(context.starts::getAsLong) != progress.startsBefore || mayHaveExpired);
+            if (!request.isWrite() && !mayHaveForgotten && context.load != null) {
+                return pending(response, loss, progress);
+            }
+        }
+        progress.isPending = false;
+        progress.mustStartOver = true; // for example, a restart has ended the session of a login
+        return new IOException(response.toString());
+    }
+
+    private boolean hasHadFault() {
+        return shared.dialect.missingData() == MissingData.EXCUSED_BY_RESTART_OR_EXPIRY
+                && context.load != null
+                && !SimThread.simulate(context.load.harness()::isUndisturbed);
+    }
+
+    private boolean hasDateAdvancedSince(long time) {
+        Load load = context.load;
+        return load != null
+                && SimThread.simulate(() -> load.harness().faults().begun().stream()
+                        .anyMatch(each -> each.time() >= time && each.fault() instanceof Fault.AdvanceDate));
+    }
+
+    /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */
+    private boolean mustExist(ScriptRequest request, Progress progress) {
+        if (shared.dialect.missingData() == MissingData.ORDINARY_FAILURE) {
+            return false;
+        }
+        List<ScriptRequest> earlier = script.requests.subList(0, progress.next);
+        if (!request.path.contains("{")) { // all operations share this resource
+            return earlier.stream().anyMatch(each -> each.method.equals("PUT") && each.path.equals(request.path))
+                    && script.requests.stream().allMatch(each -> !each.isWrite() || each.method.equals("PUT"));
+        }
+        // A request of an abandoned attempt can still arrive.
+        return progress.write != null
+                && earlier.stream().noneMatch(ScriptRequest::isDelete)
+                && script.requests.subList(progress.next + 1, progress.furthest + 1).stream()
+                        .noneMatch(ScriptRequest::isWrite);
+    }
+
+    /** Like {@link #rejected}, for a response that may still become right. */
+    private IOException pending(Response response, Mismatch mismatch, Progress progress) {
+        if (!progress.isPending) {
+            progress.isPending = true;
+            progress.pendingSince = now();
+        } else if (now() - progress.pendingSince >= context.patience.toNanos()) {
+            throw mismatch.toAssertion(
+                    " The response was still wrong after " + context.patience.toSeconds() + " s without faults.");
+        }
+        return new IOException(response.toString());
+    }
+
+    boolean needsFinalCheck() {
+        return script.isDurable || operations.values().stream().anyMatch(progress -> progress.isPending);
+    }
+
+    /**
+     * Decides the pending reads, and sends the final requests of each operation whose writes were all acknowledged.
+     *
+     * @param event the time of the check, such as "the recovery"
+     * @return one error for each final request that succeeded only after an outage
+     * @throws IOException if a request has kept failing for the given time
+     */
+    List<IOException> checkFinally(String event, Duration limit) throws IOException, InterruptedException {
+        List<IOException> errors = new ArrayList<>();
+        finalResponses.clear();
+        for (Map.Entry<String, Progress> operation : operations.entrySet()) {
+            Progress progress = operation.getValue();
+            progress.pendingSince = now();
+            boolean isAcknowledged = script.isDurable
+                    && script.requests.stream().skip(progress.next).noneMatch(ScriptRequest::isWrite);
+            repeat(limit, () -> {
+                // A remaining read may save a value that a final request needs.
+                while (progress.isPending
+                        || (isAcknowledged && !progress.mustStartOver && progress.next < script.requests.size())) {
+                    sendNext(progress);
+                    progress.next++;
+                }
+            });
+            if (isAcknowledged && progress.session.hasSaved(script.namesOfOperation)) {
+                String suffix = " The service had acknowledged the writes of " + operation.getKey()
+                        + ", and this request checked them after " + event + ".";
+                for (ScriptRequest request : script.finalRequests) {
+                    progress.outage = null;
+                    repeat(limit, () -> sendFinal(request, progress, suffix));
+                    Optional.ofNullable(progress.outage).ifPresent(errors::add);
+                }
+            }
+        }
+        return errors;
+    }
+
+    private void sendFinal(ScriptRequest request, Progress progress, String suffix)
+            throws IOException, InterruptedException {
+        String key = SimThread.simulate(() -> progress.session.keyOf(request));
+        Response reused = finalResponses.remove(key);
+        Response response = reused == null ? send(request, progress) : reused;
+        Mismatch mismatch = request.check(response, progress.session).orElse(null);
+        if (mismatch == null) {
+            if (request.isWrite()) {
+                finalResponses.clear();
+            } else if (!progress.session.hasOwnCookies() && request.saves().isEmpty()) {
+                finalResponses.put(key, response);
+            }
+            progress.isPending = false;
+        } else if (request.isEventual) {
+            throw pending(response, new Mismatch(mismatch.text() + suffix, mismatch.declaration()), progress);
+        } else {
+            throw mismatch.toAssertion(suffix);
+        }
+    }
+
+    private interface Attempt {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private void repeat(Duration limit, Attempt attempt) throws IOException, InterruptedException {
+        long deadline = now() + limit.toNanos();
+        for (long millis = POLL_MILLIS; ; millis = Math.min(2 * millis, FINAL_POLL_MILLIS_MAX)) {
+            try {
+                attempt.run();
+                return;
+            } catch (IOException e) {
+                if (now() >= deadline) {
+                    throw e;
+                }
+            }
+            TimeUnit.MILLISECONDS.sleep(millis);
+        }
+    }
+
+    private long now() {
+        return context.clock.getAsLong();
+    }
+}

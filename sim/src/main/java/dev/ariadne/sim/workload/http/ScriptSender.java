@@ -1,0 +1,95 @@
+package dev.ariadne.sim.workload.http;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
+import dev.ariadne.sim.effects.Operation;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Operation.Outcome;
+import dev.ariadne.sim.effects.Orders;
+import dev.ariadne.sim.effects.Request;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.checks.RequestSender;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Sends the requests of a script one by one, for the check of effects. */
+record ScriptSender(ScriptRunner runner) implements RequestSender {
+    @Override
+    public List<Request> requests() {
+        List<ScriptRequest> all = runner.script.requests;
+        List<Request> requests = new ArrayList<>();
+        for (int step = 0; step < all.size(); step++) {
+            String name = all.get(step).toString();
+            boolean isAmbiguous =
+                    all.stream().filter(each -> each.toString().equals(name)).count() > 1;
+            Set<String> used = runner.script.namesUsedBy(all.get(step));
+            requests.add(new Request(
+                    name + (isAmbiguous ? " (request " + (step + 1) + ")" : ""),
+                    all.get(step).isWrite(),
+                    Orders.upTo(step).stream()
+                            .filter(earlier ->
+                                    !Collections.disjoint(all.get(earlier).saves(), used))
+                            .collect(Collectors.toSet())));
+        }
+        return List.copyOf(requests);
+    }
+
+    @Override
+    public Map<String, String> constants() {
+        Map<String, String> constants = new TreeMap<>();
+        runner.script.requests.forEach(request -> Splitter.onPattern("[^\\w-]+")
+                .split(request.path + " " + request.body)
+                .forEach(word -> constants.put(word, word)));
+        runner.sharedValues().forEach((name, value) -> constants.put("{" + name + "}", value));
+        return constants;
+    }
+
+    @Override
+    public Optional<Throwable> declarationOf(int step) {
+        return Optional.of(runner.script.requests.get(step).declaration);
+    }
+
+    @Override
+    public void send(Operation operation, Attempt attempt, boolean isInOrder) throws IOException, InterruptedException {
+        ScriptRequest request = runner.script.requests.get(attempt.step);
+        HttpSession session = runner.sessionOf(operation.id);
+        if (!SimThread.simulate(
+                () -> session.hasSaved(Sets.difference(runner.script.namesUsedBy(request), Placeholders.BUILT_IN)))) {
+            attempt.outcome = Outcome.NOT_SENT;
+            attempt.result = "was not sent";
+            throw new IOException(request + " lacks a saved value.");
+        }
+        try {
+            if (isInOrder) {
+                runner.sendInOrder(operation.id, attempt.step, response -> record(request, response, attempt));
+                return;
+            }
+            Response response = runner.sendOutOfOrder(operation.id, attempt.step);
+            // A repetition must not replace the saved key of the entity.
+            boolean isFirstSuccess = SimThread.simulate(() -> operation.attempts().stream()
+                    .noneMatch(each -> each.step == attempt.step && each.isAcknowledged()));
+            record(request, response, attempt);
+            if (!attempt.isAcknowledged()) {
+                throw new IOException(response.toString());
+            } else if (isFirstSuccess && request.check(response, session).isEmpty() && !operation.isRace) {
+                runner.acknowledged(operation.id, attempt.step);
+            }
+        } finally {
+            SimThread.simulate(() -> operation.saved.putAll(session.savedValues()));
+        }
+    }
+
+    private static void record(ScriptRequest request, Response response, Attempt attempt) {
+        int status = response.status();
+        attempt.outcome =
+                request.accepts(status) ? Outcome.ACKNOWLEDGED : status / 100 == 4 ? Outcome.REJECTED : Outcome.FAILED;
+        attempt.result = response.diversion() == null ? "returned " + status : "was redirected";
+    }
+}

@@ -1,0 +1,69 @@
+package dev.ariadne.sim.workload.load;
+
+import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.effects.DataStore;
+import dev.ariadne.sim.effects.EffectsCheck;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Choice;
+import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.network.SimNetwork;
+import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/** The parts of a run that workloads need. */
+public interface Harness {
+    World world();
+
+    SimNetwork network();
+
+    FaultHistory faults();
+
+    Schedule schedule();
+
+    Alarms alarms();
+
+    Reference reference();
+
+    EffectsReference effectsReference();
+
+    /** Returns the stores of the test's databases, brokers and stubs. */
+    Map<String, DataStore> stores();
+
+    void effectsChecked(EffectsCheck.Result result);
+
+    /** Advances simulated time. */
+    void idle(Duration time);
+
+    List<Machine> machines();
+
+    /** Returns whether no fault has begun so far, including those that the test scripts. */
+    boolean isUndisturbed();
+
+    /** Returns whether the run has had faults that {@link #faults} does not list: scripted ones, or the restarts of a rolling upgrade. */
+    boolean hasUnlistedFaults();
+
+    /** Returns whether the fault window is open. */
+    boolean faultsAreActive();
+
+    /** Returns whether the run's plan requests a {@link LightLoad}. */
+    boolean requestsLightLoad();
+
+    /** Returns whether this run makes a choice, and saves the result in its plan. */
+    boolean chooses(Choice choice);
+
+    /** Must be called when an operation has succeeded. */
+    void operationSucceeded();
+
+    /** Returns the simulated time that remains in the budget of the run. */
+    long nanosLeft();
+
+    /** Advances simulated time until a condition holds or the time is up, and returns whether it holds. */
+    boolean poll(Duration timeout, BooleanSupplier condition);
+
+    /** Waits until all servers are ready. */
+    void awaitReady();
+}

@@ -1,0 +1,105 @@
+package dev.ariadne.sim.workload.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.sim.text.StrictJson;
+import dev.ariadne.sim.workload.HttpScript;
+import dev.ariadne.sim.workload.load.OperationIds;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Tests the templates, JSON and URLs of a script without a server. */
+class ScriptSyntaxTest {
+    private final Placeholders values = new Placeholders(Map.of("id", "user-1"), Map.of("v", "a\" &\n", "n", "42"));
+
+    @Test
+    void saved_value_is_escaped_for_its_place() {
+        assertThat(values.body("[\"\\\"{v}\", {v}, {n}]", "application/json"))
+                .isEqualTo("[\"\\\"a\\\" &\\n\", \"a\\\" &\\n\", 42]");
+        assertThat(values.body("x={v}", "application/x-www-form-urlencoded")).isEqualTo("x=a%22+%26%0A");
+        assertThat(values.body("{v}", "application/json")).isEqualTo("a\" &\n");
+        assertThat(values.path("/{id}?q={v}")).isEqualTo("/user-1?q=a%22%20%26%0A");
+        assertThat(values.header("{v}")).isEqualTo("a\" &%0A");
+        assertThat(values.count("{v}", "[\"a\\\" &\\n\"]")).isEqualTo(1);
+    }
+
+    @Test
+    void saved_json_fragment_is_inserted_unchanged() {
+        Placeholders saved =
+                new Placeholders(Map.of(), Map.of("object", "{\"a\":\"b\"}", "members", "\"c\":1,\"d\":2"));
+        assertThat(List.of("{object}", "{\"x\": {object}, {members}}", "{{members}}", "[{object}]\n[{object}]"))
+                .allMatch(template -> saved.body(template, "application/json").equals(saved.text(template)));
+    }
+
+    @Test
+    void encoded_part_of_a_form_is_not_encoded_again() {
+        Placeholders saved = new Placeholders(Map.of(), Map.of("token", "a%3D", "fields", "b=1&c=2"));
+        assertThat(saved.body("t={token}&{fields}", "application/x-www-form-urlencoded"))
+                .isEqualTo("t=a%3D&b=1&c=2");
+    }
+
+    @Test
+    void only_whole_words_make_a_path_an_account_action() {
+        assertThat(List.of("/logout", "/users/sign_up", "/changePassword")).allMatch(Redirects::isAccountAction);
+        assertThat(List.of("/catalog-update", "/blog_upload", "/passwords/7")).noneMatch(Redirects::isAccountAction);
+    }
+
+    @Test
+    void json_is_parsed_strictly_and_compared_by_value() {
+        assertThat(List.of("{state=paid}", "[1,]", "{} {}", "", "NaN"))
+                .allMatch(text -> StrictJson.parse(text).isEmpty());
+        assertThat(matches("{ \"a\": {n}, \"b\": [1.0] }", "{\"b\":[1],\"a\":42}"))
+                .isTrue();
+        assertThat(matches("[9007199254740993]", "[9007199254740992]")).isFalse();
+    }
+
+    private boolean matches(String template, String json) {
+        return StrictJson.areEqual(
+                values.jsonLiteral(template).orElseThrow(),
+                StrictJson.parse(json).orElseThrow());
+    }
+
+    @Test
+    void references_resolve_as_in_rfc_3986() {
+        URI base = URI.create("http://a/b/c/d?q");
+        assertThat(List.of("g", "?y", "", "../../../g", "//g/"))
+                .map(reference -> Redirects.resolve(base, reference).toString())
+                .containsExactly("http://a/b/c/g", "http://a/b/c/d?y", "http://a/b/c/d?q", "http://a/g", "http://g/");
+    }
+
+    @Test
+    void uuid_has_version_4_and_depends_on_the_id() {
+        UUID uuid = UUID.fromString(OperationIds.uuidOf("user-1"));
+        assertThat(List.of(uuid.version(), uuid.variant())).containsExactly(4, 2);
+        assertThat(uuid.toString())
+                .isEqualTo(OperationIds.uuidOf("user-1"))
+                .isNotEqualTo(OperationIds.uuidOf("user-2"));
+    }
+
+    @Test
+    void saved_name_replaces_the_built_in_placeholder() {
+        ScriptBuilder builder = new ScriptBuilder(List.of("http://a"));
+        builder.header("X", "{uuid}");
+        builder.request("POST", "/{word}", "");
+        builder.saveBody("uuid");
+        builder.request("GET", "/", "");
+        Script script = builder.script;
+        assertThat(script.namesUsedBy(script.requests.get(0))).containsExactly("word");
+        assertThat(script.namesUsedBy(script.requests.get(1))).containsExactly("uuid");
+        assertThatThrownBy(() -> builder.saveBody("word")).hasMessageContaining("another name");
+    }
+
+    @Test
+    void login_cannot_use_a_value_of_an_operation() {
+        HttpScript script = HttpScript.to("http://a")
+                .get("/form")
+                .saveBody("csrf")
+                .post("/login", "{csrf}")
+                .asLogin();
+        assertThatThrownBy(script::open).hasMessageContaining("uses their value {csrf}");
+    }
+}
