@@ -8,3 +8,5 @@ s/\bsim\.story\.(Cause|Section|SourceFile)\b/sim.cause.\1/
 s/\.newFinding\(\)/.newFinding(false)/
 /^package /!s/\bariadne\.sim\.(batch|cause|finding|report|run|search|settings|shrink)\./ariadne.sim.engine.\1./
 /^package /!s/\bariadne\.sim\.(advice|summary)\./ariadne.sim.suite.\1./
+s/\.alarms\(\)\.newFinding\(/.alarms().verdict().newFinding(/
+s/\.alarms\(\)\.beStrict\(\)/.alarms().enter(dev.ariadne.sim.check.Policy.Mode.STRICT)/

@@ -3,6 +3,7 @@ package workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Task;
@@ -37,7 +38,7 @@ class ConsequencesTest {
         Plan plan = Branch.ofSeed(IDLE_SEED).asPlan();
         while (true) {
             Sim run = RUNS.plan(method, plan);
-            Optional<String> knob = Simulator.of(run).alarms().newFinding(false);
+            Optional<String> knob = Simulator.of(run).alarms().verdict().newFinding(false);
             if (knob.isEmpty()) {
                 findings.addAll(run.warnings());
                 return findings;
@@ -49,7 +50,7 @@ class ConsequencesTest {
 
     /** Runs a client that calls the given code in every operation after its first failure. */
     private static void afterOutage(Sim sim, Task broken) {
-        Simulator.of(sim).alarms().beStrict();
+        Simulator.of(sim).alarms().enter(Policy.Mode.STRICT);
         sim.server("server", Echo.class);
         AtomicBoolean hasFailed = new AtomicBoolean();
         sim.workload("app", id -> {
@@ -115,15 +116,18 @@ class ConsequencesTest {
     void plan_of_an_earlier_release_still_ends_at_a_consequence(String method, String consequence) {
         Plan plan = RUNS.seed(method, IDLE_SEED).plan();
         plan = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.startsWith(Choice.KNOB)));
-        String known =
-                Simulator.of(RUNS.plan(method, plan)).alarms().newFinding(true).orElseThrow();
+        String known = Simulator.of(RUNS.plan(method, plan))
+                .alarms()
+                .verdict()
+                .newFinding(true)
+                .orElseThrow();
 
         assertThat(Runs.describe(RUNS.plan(method, plan.withKnob(known, "true"))))
                 .startsWith(consequence);
     }
 
     static void failsOnceMuchLater(Sim sim) {
-        Simulator.of(sim).alarms().beStrict();
+        Simulator.of(sim).alarms().enter(Policy.Mode.STRICT);
         sim.server("server", Echo.class);
         sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(6)));
         sim.runFor(Duration.ofMinutes(10));
@@ -141,7 +145,7 @@ class ConsequencesTest {
     }
 
     static void losesConnections(Sim sim) {
-        Simulator.of(sim).alarms().beStrict();
+        Simulator.of(sim).alarms().enter(Policy.Mode.STRICT);
         sim.server("server", Echo.class);
         sim.workload("app", id -> Echo.once(id, 500)).threads(1);
         sim.run(Faults.of(FaultKind.BLACK_HOLE).during(Duration.ofSeconds(6)));

@@ -154,7 +154,7 @@ class GenericChecksTest {
                 .startsWith("No recovery")
                 .containsPattern("server exited 1\\d times in that period, last with status 3")
                 .contains("The directory is locked.");
-        assertThat(Simulator.of(run).alarms().newFinding(false))
+        assertThat(Simulator.of(run).alarms().verdict().newFinding(false))
                 .as("the finding that later runs would continue past")
                 .isEmpty();
     }

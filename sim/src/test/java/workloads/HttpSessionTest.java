@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
@@ -240,7 +241,7 @@ class HttpSessionTest {
     }
 
     static void withoutLogin(Sim sim) {
-        Simulator.of(sim).alarms().beStrict();
+        Simulator.of(sim).alarms().enter(Policy.Mode.STRICT);
         assertAllSucceed(sim, script().post("/orders", "{}").expectStatus(200));
     }
 

@@ -12,7 +12,7 @@ public enum Severity {
     ACCEPTED;
 
     /**
-     * Decides the severity of every alarm, warning and failed run.
+     * Decides the severity of an alarm in its run, and of a finding in its test.
      *
      * @param isCertain false if a correct program can cause the finding too
      */

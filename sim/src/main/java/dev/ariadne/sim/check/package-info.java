@@ -5,6 +5,9 @@
  * <p>All three count how often they were reached, which distinguishes a check that passed from one that never ran. Buggify follows
  * FoundationDB (Zhou et al., SIGMOD 2021, section 4), except that each point and process has its own random stream. Adding a point therefore
  * does not change the decisions of the other points.
+ *
+ * <p>Every check reports an {@code Observation} to the run's {@code Alarms}. {@code Verdict} derives the result of the run from those observations and
+ * from the test's {@code Policy}.
  */
 @NullMarked
 package dev.ariadne.sim.check;

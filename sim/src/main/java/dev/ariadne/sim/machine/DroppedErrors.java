@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.thread.Stacks;
 import java.io.IOException;
@@ -114,7 +115,7 @@ public final class DroppedErrors {
                 StackTraceElement[] fromUser = Arrays.stream(Stacks.of(error))
                         .dropWhile(frame -> !process.isUserClass(frame.getClassName()))
                         .toArray(StackTraceElement[]::new);
-                alarms.suspect(GenericCheck.PROGRAMMING_ERROR, detail, fromUser, error);
+                alarms.report(Observation.doubtful(GenericCheck.PROGRAMMING_ERROR, detail, fromUser, error));
             }
         }
     }

@@ -61,7 +61,6 @@ public final class Machines {
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private Checks checks;
-    private Alarms alarms;
     private boolean interleavesFields;
     private @Nullable HttpProbe probe;
 
@@ -75,7 +74,6 @@ public final class Machines {
         this.network = network;
         names = new HostNames(world.addresses());
         checks = new Checks(world::now);
-        alarms = new Alarms(checks, Map.of(), () -> true);
         monitors = new Monitors(world.draws("thread.notify"), true);
         relay = new Relay(world, schedule);
         scriptedFaults = new ScriptedFaults(world);
@@ -88,24 +86,19 @@ public final class Machines {
         ClassPath.load();
     }
 
-    /** Sets the checks that receive the assertions inside the programs. */
+    /** Sets the checks that receive the assertions inside the programs, and the alarms of the generic checks. */
     public void reportTo(Checks ofRun) {
         checks = ofRun;
     }
 
-    /** Sets the object that receives the alarms of the generic checks. */
-    public void reportTo(Alarms ofRun) {
-        alarms = ofRun;
-    }
-
     /** Must be called when the run has ended, even with a violation. */
     public void reportSwallowedAssertion() {
-        swallowed.report(checks, alarms);
+        swallowed.report(alarms());
     }
 
     /** Must be called when the test has reached its end. An error of a run that was cut short may still be on its way to a handler. */
     public void reportDroppedErrors(DroppedErrors.FileDamage damage) {
-        dropped.report(alarms, damage, this::tolerate);
+        dropped.report(alarms(), damage, this::tolerate);
     }
 
     public void tolerate(Tolerated error) {
@@ -122,7 +115,7 @@ public final class Machines {
     }
 
     Alarms alarms() {
-        return alarms;
+        return checks.alarms();
     }
 
     public RecordedCounts recordedCounts() {

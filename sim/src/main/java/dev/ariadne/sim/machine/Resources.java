@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.hook.memory.CollectionFields;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.socket.Repetitions;
@@ -151,7 +152,7 @@ public final class Resources {
                     + " of its sockets, although it saw their connections end at least " + DEAD_SOCKET_TIME.toSeconds()
                     + " s ago. The first was connected to " + peers.get(0) + "."
                     + (others.isEmpty() ? "" : " Others were connected to " + list(others) + ".");
-            machine.machines().alarms().raise(GenericCheck.LEAK, detail);
+            machine.machines().alarms().report(Observation.certain(GenericCheck.LEAK, detail));
         }
     }
 

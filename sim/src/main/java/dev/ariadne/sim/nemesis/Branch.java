@@ -8,7 +8,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
-import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.schedule.Schedule;
@@ -212,7 +212,7 @@ public sealed interface Branch {
         return new Swept(plan.seed(), script)
                 .withKnobs(Maps.filterKeys(
                         plan.knobs(),
-                        knob -> knob.startsWith(Alarms.KNOWN_KNOB)
+                        knob -> knob.startsWith(KnownFindings.KNOB)
                                 || SWEEP_KNOBS.contains(knob)
                                 || Variations.isKnob(knob)));
     }
@@ -241,7 +241,7 @@ public sealed interface Branch {
         return this instanceof Fresh
                 && !searchesDataRaces()
                 && !isVaried()
-                && given().knobs().keySet().stream().noneMatch(knob -> knob.startsWith(Alarms.KNOWN_KNOB));
+                && given().knobs().keySet().stream().noneMatch(knob -> knob.startsWith(KnownFindings.KNOB));
     }
 
     /** Returns the names of the parts of the search that have chosen this run. */

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,10 +106,13 @@ public final class RaceCheck {
                 String detail = each.race.summary() + "\n" + each.race.acceptance();
                 Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject());
                 if (hasFailed) {
-                    alarms.raiseAtEnd(GenericCheck.DATA_RACE, alarm);
-                    hasOtherFailure &= alarms.hasViolationOtherThan(alarm);
+                    alarms.report(
+                            new Observation.OfCheck(GenericCheck.DATA_RACE, alarm, Observation.Certainty.INDEPENDENT));
+                    hasOtherFailure &= alarms.verdict().violation() != null
+                            && !alarm.equals(alarms.verdict().where());
                 } else {
-                    alarms.raise(GenericCheck.DATA_RACE, alarm);
+                    alarms.report(
+                            new Observation.OfCheck(GenericCheck.DATA_RACE, alarm, Observation.Certainty.CERTAIN));
                 }
             }
         }

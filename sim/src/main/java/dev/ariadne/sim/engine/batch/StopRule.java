@@ -46,7 +46,7 @@ final class StopRule {
             return;
         }
         boolean repeats = failure != null && failure.runs() > 1;
-        streak = repeats && !Simulator.of(ended.sim()).alarms().hasOnlyKnownFindings() ? streak + 1 : 0;
+        streak = repeats && !Simulator.of(ended.sim()).alarms().verdict().hasOnlyKnownFindings() ? streak + 1 : 0;
         failuresLeft -= failure == null ? 0 : 1;
         seedsSinceNew++;
         repeatsSinceNew += repeats ? 1 : 0;

@@ -2,7 +2,8 @@ package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Maps;
 import com.google.common.io.Files;
-import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.KnownFindings;
+import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -178,7 +179,7 @@ public final class TestParts {
             }
             Map<String, String> known = run instanceof Ended ? run.plan().knobs() : Map.of();
             plan = new Branch.Replay(plan)
-                    .withKnobs(Maps.filterKeys(known, knob -> knob.startsWith(Alarms.KNOWN_KNOB)))
+                    .withKnobs(Maps.filterKeys(known, knob -> knob.startsWith(KnownFindings.KNOB)))
                     .given();
         }
         replay(
@@ -229,7 +230,7 @@ public final class TestParts {
             // The replay has saved its own plan, which lacks the missed lines and may have replaced the given file.
             folder.write(stem + ".plan", PlanText.write(plan));
             List<String> lines = describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan")));
-            if (isRequested || Simulator.of(sim).alarms().isStrict()) {
+            if (isRequested || Simulator.of(sim).alarms().policy().is(Policy.Mode.STRICT)) {
                 throw new SimFailure(lines, null);
             }
             System.out.println("warning: " + folder.test() + ": " + String.join(System.lineSeparator(), lines));

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.engine.finding;
 
-import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -106,21 +106,23 @@ public final class Acceptance {
     /** Returns the run to perform instead of one that has ended at an accepted finding, or has passed a finding that is not accepted. */
     public Optional<Branch> revise(Branch branch, RunResult run) {
         Map<String, String> knobs = new TreeMap<>(branch.given().knobs());
-        if (isEmpty() && !knobs.containsValue(Alarms.ACCEPTED)) {
+        if (isEmpty() && !knobs.containsValue(KnownFindings.ACCEPTED)) {
             return Optional.empty();
         }
         for (Occurrence occurrence : Occurrence.allOf(run)) {
             if (!accepts(occurrence)) {
-                occurrence.knob().ifPresent(knob -> knobs.replace(knob, Alarms.ACCEPTED, Alarms.REJECTED));
+                occurrence
+                        .knob()
+                        .ifPresent(knob -> knobs.replace(knob, KnownFindings.ACCEPTED, KnownFindings.REJECTED));
                 occurrence
                         .knobOfStrictWarning()
                         .filter(any -> acceptsFailureOf(run))
-                        .ifPresent(knob -> knobs.put(knob, Alarms.REJECTED));
+                        .ifPresent(knob -> knobs.put(knob, KnownFindings.REJECTED));
             } else if (occurrence.passed() != null) {
-                occurrence.knob().ifPresent(knob -> knobs.replace(knob, "true", Alarms.ACCEPTED));
+                occurrence.knob().ifPresent(knob -> knobs.replace(knob, "true", KnownFindings.ACCEPTED));
             } else {
                 knobOf(run, entryFor(occurrence.id()).orElse(occurrence.id()))
-                        .ifPresent(knob -> knobs.putIfAbsent(knob, Alarms.ACCEPTED));
+                        .ifPresent(knob -> knobs.putIfAbsent(knob, KnownFindings.ACCEPTED));
             }
         }
         return knobs.equals(branch.given().knobs()) ? Optional.empty() : Optional.of(branch.withKnobs(knobs));
@@ -136,7 +138,7 @@ public final class Acceptance {
     /** Returns the knob with which a run would continue past its failure, if it can. */
     static Optional<String> knobOf(RunResult failed, FindingId id) {
         return failed instanceof Ended ended
-                ? Simulator.of(ended.sim()).alarms().newFinding(id.isWildcard())
+                ? Simulator.of(ended.sim()).alarms().verdict().newFinding(id.isWildcard())
                 : Optional.empty();
     }
 

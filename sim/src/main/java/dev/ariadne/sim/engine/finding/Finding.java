@@ -1,7 +1,7 @@
 package dev.ariadne.sim.engine.finding;
 
-import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.check.Verdict;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -20,7 +20,7 @@ public final class Finding {
     static final Comparator<Finding> MOST_SERIOUS_FIRST = Comparator.comparing((Finding each) -> each.severity)
             .thenComparing(each -> !FailureKind.isAssertion(each.first.failure()))
             .thenComparing(
-                    each -> Alarms.onlyWarnsByDefault(each.first.failure().violation()));
+                    each -> Verdict.onlyWarnsByDefault(each.first.failure().violation()));
 
     public final FindingId id;
     public final Severity severity;

@@ -4,7 +4,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
@@ -91,7 +91,7 @@ public final class Findings {
      */
     public Branch continuePastKnown(Branch branch, boolean isExact) {
         Map<String, String> known = new TreeMap<>();
-        knobs.get(Severity.ACCEPTED).forEach(knob -> known.put(knob, Alarms.ACCEPTED));
+        knobs.get(Severity.ACCEPTED).forEach(knob -> known.put(knob, KnownFindings.ACCEPTED));
         if (!isExact) {
             knobs.get(Severity.FAILURE).forEach(knob -> known.put(knob, "true"));
         }

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.engine.finding;
 
-import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.PassedFinding;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
@@ -25,14 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param passed the details of a warning or of a known finding that the run has continued past, or null for the run's own failure
  * @param followsFault whether the run has stalls, or a planned fault before this occurrence
  */
-public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Observation passed, boolean followsFault) {
+public record Occurrence(
+        FindingId id, SeedFailure failure, @Nullable PassedFinding passed, boolean followsFault) {
     private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.){2,}(?=[A-Z])");
 
     /** Returns the occurrences of a run, beginning with its failure. */
     public static List<Occurrence> allOf(RunResult run) {
         List<Occurrence> all = new ArrayList<>(failuresOf(run));
         if (run instanceof Ended ended && !(run instanceof Skipped)) {
-            for (Alarms.Observation each : Simulator.of(ended.sim()).alarms().observations()) {
+            for (PassedFinding each :
+                    Simulator.of(ended.sim()).alarms().verdict().passedFindings()) {
                 all.addAll(of(run, new SeedFailure(run.seed(), "", each.violation(), each.where()), each));
             }
         }
@@ -46,7 +48,7 @@ public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Obs
     }
 
     /** Each of several grouped assertions is an occurrence, so that an accepted one does not cover the others. */
-    private static List<Occurrence> of(RunResult run, SeedFailure failure, Alarms.@Nullable Observation passed) {
+    private static List<Occurrence> of(RunResult run, SeedFailure failure, @Nullable PassedFinding passed) {
         boolean followsFault = run instanceof Ended ended
                 && (ended.stalls() > 0
                         || !Switches.otherFaults(
@@ -70,21 +72,21 @@ public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Obs
 
     /** Returns the text that {@code Sim.warnings} has for this occurrence, if it is a warning of its run. */
     public Optional<String> warning() {
-        return Optional.ofNullable(passed).map(Alarms.Observation::warning);
+        return Optional.ofNullable(passed).map(PassedFinding::warning);
     }
 
     /** Returns the knob that has let the run continue past this occurrence. */
     Optional<String> knob() {
         return Optional.ofNullable(passed)
                 .filter(each -> each.warning() == null)
-                .map(Alarms.Observation::knob);
+                .map(PassedFinding::knob);
     }
 
     /** Returns the knob of a warning that would have failed its strict run, if that run had no other failure. */
     Optional<String> knobOfStrictWarning() {
         return Optional.ofNullable(passed)
                 .filter(each -> each.warning() != null)
-                .map(Alarms.Observation::knob);
+                .map(PassedFinding::knob);
     }
 
     /** Returns the headline and the message in one line. */

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.engine.report;
 
-import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.engine.run.DebuggedJvm;
 import dev.ariadne.sim.engine.run.OutputFolder;
@@ -60,7 +60,11 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
 
     /** Also passes each event and the chronicle to a watcher while the run is in progress. */
     public static TracedRun of(
-            Runner runner, long seed, @Nullable Plan plan, Consumer<String> lines, BiConsumer<Event, Chronicle> watcher) {
+            Runner runner,
+            long seed,
+            @Nullable Plan plan,
+            Consumer<String> lines,
+            BiConsumer<Event, Chronicle> watcher) {
         Chronicle chronicle = new Chronicle();
         DebuggedJvm.watch(chronicle);
         Trace trace = new Trace(lines, chronicle);
@@ -166,7 +170,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
                     && !name.startsWith(Choice.KNOB)
                     && !Variations.isKnob(name)
                     && !name.startsWith(PlanText.SAVED_KNOBS)
-                    && !name.startsWith(Alarms.KNOWN_KNOB)
+                    && !name.startsWith(KnownFindings.KNOB)
                     && !name.matches("startup\\d+\\.end")) {
                 all.add(name + "=" + value);
             }

@@ -2,7 +2,7 @@ package dev.ariadne.sim.engine.run;
 
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.agent.Jdwp;
-import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.Branch;
@@ -124,8 +124,9 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     /** Returns whether a revision only continues past an accepted failure. Any other revision may expose a new finding that the run already has. */
     public static boolean mayOmit(Branch revised, Branch original, RunResult run) {
         return !run.hasPassed()
-                && Alarms.rejectedIn(revised.given().knobs())
-                        .equals(Alarms.rejectedIn(original.given().knobs()));
+                && new KnownFindings(revised.given().knobs())
+                        .rejected()
+                        .equals(new KnownFindings(original.given().knobs()).rejected());
     }
 
     private Ended play(Branch branch, Trace trace) {

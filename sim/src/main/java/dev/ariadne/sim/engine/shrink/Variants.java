@@ -107,7 +107,7 @@ public final class Variants {
     static boolean passes(Ended variant, Ended failed) {
         return variant.hasPassed()
                 || (!variant.failsLike(failed)
-                        && Simulator.of(variant.sim()).alarms().hasOnlyKnownFindings());
+                        && Simulator.of(variant.sim()).alarms().verdict().hasOnlyKnownFindings());
     }
 
     /** See {@link Reruns#failsWithOtherChoicesAfter}. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Resources;
@@ -209,7 +210,7 @@ public final class Aftermath implements LoadCheck {
             String detail = machine.name() + " has " + open + " open files when it is idle, but "
                     + reference.get(files).orElseThrow() + " without faults. It has not closed "
                     + Resources.list(leaked) + ".";
-            harness.alarms().raise(GenericCheck.LEAK, detail);
+            harness.alarms().report(Observation.certain(GenericCheck.LEAK, detail));
         }
     }
 
@@ -271,7 +272,9 @@ public final class Aftermath implements LoadCheck {
         Alarm alarm =
                 new Alarm(usage.text() + comparison, usage.stack().toArray(StackTraceElement[]::new), usage.cause());
         harness.alarms()
-                .raiseAtEnd(
-                        check, usage.cause() == null ? alarm.identifiedBy(usage.kind() + " " + usage.name()) : alarm);
+                .report(new Observation.OfCheck(
+                        check,
+                        usage.cause() == null ? alarm.identifiedBy(usage.kind() + " " + usage.name()) : alarm,
+                        Observation.Certainty.INDEPENDENT));
     }
 }

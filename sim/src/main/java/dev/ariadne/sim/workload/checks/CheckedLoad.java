@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Difference;
 import dev.ariadne.sim.effects.EffectsCheck;
@@ -85,7 +86,7 @@ public final class CheckedLoad {
                     load,
                     service,
                     new EffectsCheck(settings, service, checking.learned().apply(load.name())),
-effects.declaration()));
+                    effects.declaration()));
         }
         return Optional.empty();
     }
@@ -151,21 +152,19 @@ effects.declaration()));
         for (Difference difference : result.differences()) {
             harness.world().trace().attach(difference.data());
             harness.alarms()
-                    .raise(
+                    .report(new Observation.OfCheck(
                             GenericCheck.WRONG_DATA,
                             new Alarm(difference.data().detail(), stackOf(difference.step()), null)
-                                    .identifiedBy(difference.identity()));
+                                    .identifiedBy(difference.identity()),
+                            Observation.Certainty.CERTAIN));
         }
         result.doubts()
-                .forEach(
-                        (step, doubt) -> harness.alarms().suspect(GenericCheck.WRONG_DATA, doubt, stackOf(step), null));
+                .forEach((step, doubt) -> harness.alarms()
+                        .report(Observation.doubtful(GenericCheck.WRONG_DATA, doubt, stackOf(step), null)));
     }
 
     private StackTraceElement[] stackOf(int step) {
-        return Frames.firstOfUser(service.sender()
-                        .declarationOf(step)
-                        .orElse(declaration))
-                .stream()
+        return Frames.firstOfUser(service.sender().declarationOf(step).orElse(declaration)).stream()
                 .toArray(StackTraceElement[]::new);
     }
 }

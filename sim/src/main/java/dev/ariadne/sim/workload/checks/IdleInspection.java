@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
@@ -85,10 +86,10 @@ public final class IdleInspection {
                         + thread.blockedWithoutTimeout().toSeconds()
                         + " s, at a line where no thread waits without faults.";
                 if (mayBeStub(machine, stack) && harness.alarms().mergesFindings()) {
-                    alarmsOfStubs.add(
-                            () -> harness.alarms().raise(GenericCheck.STUCK_THREAD, detail + STUB, stack, null));
+                    alarmsOfStubs.add(() -> harness.alarms()
+                            .report(Observation.certain(GenericCheck.STUCK_THREAD, detail + STUB, stack, null)));
                 } else {
-                    harness.alarms().raise(GenericCheck.STUCK_THREAD, detail, stack, null);
+                    harness.alarms().report(Observation.certain(GenericCheck.STUCK_THREAD, detail, stack, null));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.thread.AwaitedTasks;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.load.Call;
@@ -15,21 +16,24 @@ final class LoadAlarms {
 
     /** Raises an alarm whose evidence is the stack of an operation in progress. */
     static void raiseAt(Harness harness, Call call, GenericCheck check, String predicate) {
-        String detail = "The operation " + call.id() + " in thread " + call.thread().name() + " " + predicate;
+        String detail =
+                "The operation " + call.id() + " in thread " + call.thread().name() + " " + predicate;
         AwaitedTasks tasks = call.thread().awaitedTasks;
-        StackTraceElement[] stack =
-                harness.alarms().mergesFindings() ? tasks.decisiveStack() : Stacks.of(call.thread().thread());
-        harness.alarms().raise(check, detail + tasks.describe(), stack, null);
+        StackTraceElement[] stack = harness.alarms().mergesFindings()
+                ? tasks.decisiveStack()
+                : Stacks.of(call.thread().thread());
+        harness.alarms().report(Observation.certain(check, detail + tasks.describe(), stack, null));
     }
 
     /** Raises an alarm whose evidence is the exception of a failed operation. */
     static void raiseAt(Harness harness, Failure failure, GenericCheck check, String detail) {
-        harness.alarms().raise(check, detail, Stacks.of(failure.thrown()), failure.thrown());
+        harness.alarms().report(Observation.certain(check, detail, Stacks.of(failure.thrown()), failure.thrown()));
     }
 
     /** Reports a failure that no fault explains, but that a correct program can have too. */
     static void suspect(Harness harness, Failure failure, String detail) {
         harness.alarms()
-                .suspect(GenericCheck.FAILURE_WITHOUT_FAULT, detail, Stacks.of(failure.thrown()), failure.thrown());
+                .report(Observation.doubtful(
+                        GenericCheck.FAILURE_WITHOUT_FAULT, detail, Stacks.of(failure.thrown()), failure.thrown()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Orders;
@@ -155,11 +156,11 @@ final class LoadService implements Service {
         }
         if (!harness.poll(Recovery.ENDLESS, () -> running == 0 || !load.isOpen())) {
             harness.alarms()
-                    .raiseFatal(
+                    .report(Observation.fatal(
                             GenericCheck.UNFINISHED_OPERATION,
                             "A retried or racing operation of " + load.name() + " has been running for "
                                     + Recovery.ENDLESS.toMinutes() + " minutes without faults.\n"
-                                    + Services.state(load.machine()));
+                                    + Services.state(load.machine())));
         }
     }
 

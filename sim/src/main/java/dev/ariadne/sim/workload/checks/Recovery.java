@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.text.Quantities;
@@ -117,7 +118,8 @@ public final class Recovery {
         load.slowDown(1 + (int) (elapsed() / SLOWDOWN_PERIOD));
         if (!isComplete && !isOverdue) {
             isComplete = elapsed() >= SHORTEST && (usualPerMille() == 0 || hasWorkedSince(recentStart()));
-            isOverdue = !isComplete && elapsed() >= load.settings().recoveryLimit().toNanos() && !mayContinue();
+            isOverdue =
+                    !isComplete && elapsed() >= load.settings().recoveryLimit().toNanos() && !mayContinue();
         }
         return isComplete || isOverdue;
     }
@@ -184,11 +186,11 @@ public final class Recovery {
         } else if (isComplete) {
             if (failure != null && load.ids().acknowledged().isEmpty()) {
                 LoadAlarms.raiseAt(
-harness,
+                        harness,
                         failure,
                         GenericCheck.RECOVERY,
-                        "No operation of " + load.name()
-                                + " succeeds, even without faults. The last one failed with " + failure.text());
+                        "No operation of " + load.name() + " succeeds, even without faults. The last one failed with "
+                                + failure.text());
             } else if (failure != null
                     && usualPerMille() < (load.settings().expected().isEmpty() ? 1_000 : FEW_PER_MILLE)) {
                 failsWithoutFaults(failure, usualPerMille());
@@ -198,8 +200,8 @@ harness,
         } else {
             if (harness.alarms().fails(GenericCheck.RECOVERY)
                     && harness.alarms().mergesFindings()) {
-load.markBroken();
-}
+                load.markBroken();
+            }
             Share recent = recent();
             OptionalLong usual = usualPerMille(load, harness);
             String detail = "The workload " + load.name() + " has not recovered " + since + ": "
@@ -209,15 +211,15 @@ load.markBroken();
                     + describeSilence();
             String crashLoops = Services.crashLoops(harness.machines());
             if (!crashLoops.isEmpty()) {
-                harness.alarms().raiseFatal(GenericCheck.RECOVERY, detail + crashLoops);
+                harness.alarms().report(Observation.fatal(GenericCheck.RECOVERY, detail + crashLoops));
             } else if (failure != null && failure.at() >= recentStart()) {
                 LoadAlarms.raiseAt(
-harness,
+                        harness,
                         failure,
                         GenericCheck.RECOVERY,
                         detail + "\n" + failure.id() + " failed with " + failure.text());
             } else {
-                harness.alarms().raise(GenericCheck.RECOVERY, detail);
+                harness.alarms().report(Observation.certain(GenericCheck.RECOVERY, detail));
             }
         }
     }
@@ -226,7 +228,7 @@ harness,
     private void failsWithoutFaults(Failure failure, long successesPerMille) {
         boolean isDeclared = !load.settings().expected().isEmpty();
         LoadAlarms.suspect(
-harness,
+                harness,
                 failure,
                 "Only " + successesPerMille / 10 + "% of the operations of " + load.name()
                         + " succeed without faults" + (isDeclared ? ", so the test checks little" : "")
@@ -244,8 +246,8 @@ harness,
 
     public static void raiseEndless(Load load, Call call, String since) {
         LoadAlarms.raiseAt(
-load.harness(),
-call,
+                load.harness(),
+                call,
                 GenericCheck.UNFINISHED_OPERATION,
                 "began at " + Quantities.seconds(call.start()) + ", and is still running " + since + ".");
     }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.workload.load.Failure;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -58,13 +59,15 @@ public final class RecoveryConfirmation {
         Failure failure = load.lastFailure();
         if (failure != null && !succeedsAsUsual()) {
             LoadAlarms.raiseAt(
-harness,
+                    harness,
                     failure,
                     GenericCheck.RECOVERY,
                     detail + "Only " + share().successes() + " of the last " + share().all() + " succeeded.\n"
                             + failure.id() + " failed with " + failure.text());
         } else {
-            harness.alarms().raise(GenericCheck.RECOVERY, detail + slowness().orElse(""));
+            harness.alarms()
+                    .report(Observation.certain(
+                            GenericCheck.RECOVERY, detail + slowness().orElse("")));
         }
     }
 
@@ -75,12 +78,12 @@ harness,
         }
         slowness()
                 .ifPresent(text -> harness.alarms()
-                        .suspect(
+                        .report(Observation.doubtful(
                                 GenericCheck.RECOVERY,
                                 "The workload " + load.name() + " is still slow after the faults. " + text
                                         + "\nIf it needs more time, add Workload.confirmingRecovery.",
                                 new StackTraceElement[0],
-                                null));
+                                null)));
         boolean isReopened = load.settings().isEmbedded() && load.settings().reopens();
         if (load.lastFailure() != null && !isReopened && share().all() < ENOUGH_OPERATIONS) {
             load.reportGap(

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.load.Call;
 import dev.ariadne.sim.workload.load.Harness;
@@ -49,7 +50,8 @@ public final class TimeLimitCheck implements LoadCheck {
                 operationBegan(call);
             } else {
                 overdue.add(call.id());
-                LoadAlarms.raiseAt(harness, call, GenericCheck.TIME_LIMIT, "has been running for " + describeExcess(call));
+                LoadAlarms.raiseAt(
+                        harness, call, GenericCheck.TIME_LIMIT, "has been running for " + describeExcess(call));
             }
         });
     }
@@ -62,11 +64,11 @@ public final class TimeLimitCheck implements LoadCheck {
         boolean isReported = overdue.remove(call.id()) && harness.alarms().mergesFindings();
         if (!isReported && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
             harness.alarms()
-                    .suspect(
+                    .report(Observation.doubtful(
                             GenericCheck.TIME_LIMIT,
                             "The operation " + call.id() + " ended after " + describeExcess(call),
                             thrown == null ? new StackTraceElement[0] : Stacks.of(thrown),
-                            thrown);
+                            thrown));
         }
     }
 
@@ -92,8 +94,6 @@ public final class TimeLimitCheck implements LoadCheck {
     private long excused(Call call) {
         return harness.faults()
                 .possibleDelay(
-                        load.machine().id(),
-                        call.start(),
-                        harness.world().now());
+                        load.machine().id(), call.start(), harness.world().now());
     }
 }

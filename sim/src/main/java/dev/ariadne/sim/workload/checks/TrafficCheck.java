@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.workload.load.Call;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -76,11 +77,11 @@ public final class TrafficCheck implements LoadCheck {
             long usual = harness.reference().get(load.measurement(BYTES)).orElse(0);
             if (4 * after.getAsLong() < usual && isQuieterThanEverySeries(length, after.getAsLong())) {
                 harness.alarms()
-                        .raise(
+                        .report(Observation.certain(
                                 GenericCheck.TRAFFIC_COLLAPSE,
                                 "After the faults, " + load.name() + " sends " + after.getAsLong()
                                         + " bytes for each successful operation, but at least " + usual
-                                        + " without faults. The operations may no longer have an effect.");
+                                        + " without faults. The operations may no longer have an effect."));
             }
         }
     }

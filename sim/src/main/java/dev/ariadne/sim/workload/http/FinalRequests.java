@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.http;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
@@ -93,14 +94,13 @@ final class FinalRequests {
                 + " of its requests after " + event + ". One failed with " + last;
         if (unexpected.size() > EXPLAINED_ERRORS_MAX) {
             harness.alarms()
-                    .suspect(
+                    .report(Observation.doubtful(
                             GenericCheck.FAILURE_WITHOUT_FAULT,
                             detail + "\nOther requests had already succeeded, and no fault was active.",
                             Stacks.of(last),
-                            last);
+                            last));
         } else {
-            Services.tolerate(
-                    load.machine(), new Tolerated(Tolerated.Kind.FINAL_CHECK_ERROR, "final check", detail));
+            Services.tolerate(load.machine(), new Tolerated(Tolerated.Kind.FINAL_CHECK_ERROR, "final check", detail));
         }
     }
 
@@ -123,7 +123,8 @@ final class FinalRequests {
             String detail = "The workload " + load.name() + " could not check its writes after " + event
                     + ". A request kept failing for " + limit.toSeconds() + " s, last with " + e;
             if (!load.isBroken()) {
-                SimThread.simulate(() -> harness.alarms().raise(GenericCheck.RECOVERY, detail, Stacks.of(e), e));
+                SimThread.simulate(() ->
+                        harness.alarms().report(Observation.certain(GenericCheck.RECOVERY, detail, Stacks.of(e), e)));
             }
         } catch (AssertionError e) {
             hasFailed = true;

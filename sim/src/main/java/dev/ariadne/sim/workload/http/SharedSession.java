@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload.http;
 
+import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
@@ -80,7 +81,7 @@ final class SharedSession {
     boolean isStrict() {
         return !logins.isEmpty()
                 || checksEffects
-                || (load != null && load.harness().alarms().isStrict());
+                || (load != null && load.harness().alarms().policy().is(Policy.Mode.STRICT));
     }
 
     boolean faultsAreActive() {

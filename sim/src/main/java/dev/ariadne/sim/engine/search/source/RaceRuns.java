@@ -54,8 +54,11 @@ public final class RaceRuns implements Scheduler.Source {
         if (run instanceof Ended ended) {
             Simulator simulator = Simulator.of(ended.sim());
             checksEffects |= simulator.checksEffects();
-            newFindings +=
-                    branch.hasRaces() && !run.hasPassed() && !simulator.alarms().hasOnlyKnownFindings() ? 1 : 0;
+            newFindings += branch.hasRaces()
+                            && !run.hasPassed()
+                            && !simulator.alarms().verdict().hasOnlyKnownFindings()
+                    ? 1
+                    : 0;
         }
     }
 

@@ -88,7 +88,7 @@ public final class SweepRuns implements Scheduler.Source {
             isLight |= run.plan().knobs().containsKey(Branch.LIGHT_LOAD_KNOB);
             hasWindows |= suits(ended.sim());
             Survey survey = ended.survey(run.hasPassed()
-                    || Simulator.of(ended.sim()).alarms().hasOnlyKnownFindings()
+                    || Simulator.of(ended.sim()).alarms().verdict().hasOnlyKnownFindings()
                     || isAccepted.test(run));
             sweep.ended(branch, run instanceof Skipped ? survey.skipped() : survey);
             lacksTrials = awaitsFirstTrials();
