@@ -31,6 +31,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardCopyOption;
@@ -88,6 +89,33 @@ class LinuxFilesTest {
             }
             boolean hidesTarget = Runtime.version().feature() >= 22;
             assertThat(thrown).containsOnly(hidesTarget ? FileSystemException.class : FileAlreadyExistsException.class);
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 2)
+    void replacing_a_target_that_another_thread_has_deleted_fails_only_before_jdk_23(Sim sim) {
+        sim.holdThreads(Duration.ZERO);
+        sim.client("one", () -> {
+            List<String> failed = new CopyOnWriteArrayList<>();
+            for (int i = 0; i < 200; i++) {
+                Path source = Files.writeString(Path.of("source" + i), "new");
+                Path target = Files.writeString(Path.of("target" + i), "old");
+                boolean moves = i % 2 == 0;
+                Concurrently.run(() -> Files.deleteIfExists(target), () -> {
+                    try {
+                        if (moves) {
+                            Files.move(source, target, StandardCopyOption.REPLACE_EXISTING);
+                        } else {
+                            Files.copy(source, target, StandardCopyOption.REPLACE_EXISTING);
+                        }
+                    } catch (NoSuchFileException e) {
+                        failed.add(moves ? "move" : "copy");
+                    }
+                });
+            }
+            assertThat(failed)
+                    .hasSameElementsAs(Runtime.version().feature() >= 23 ? List.of() : List.of("move", "copy"));
         });
         sim.run();
     }

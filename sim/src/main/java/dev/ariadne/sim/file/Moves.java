@@ -36,6 +36,9 @@ final class Moves {
     /** Whether the JDK throws a plain {@link FileSystemException} if another thread creates the target that a copy should replace. */
     private static final boolean HIDES_EXISTING_TARGET = RELEASE >= 22;
 
+    /** Whether the JDK continues if another thread has already deleted the target that it should replace (JDK-8325302). */
+    private static final boolean IGNORES_VANISHED_TARGET = RELEASE >= 23;
+
     private enum Target {
         MISSING,
         REPLACED,
@@ -83,13 +86,23 @@ final class Moves {
             Target found =
                     query(() -> examine(target, Lookups.run(() -> tree.attributes(source, false)), List.of(options)));
             if (found == Target.REPLACED) {
-                systemCall(() -> files.delete(target));
+                deleteReplaced(target);
             }
             if (found != Target.IS_SOURCE) {
                 systemCall(() -> files.rename(source, target));
             }
             return found;
         });
+    }
+
+    private void deleteReplaced(String target) throws IOException {
+        try {
+            systemCall(() -> files.delete(target));
+        } catch (NoSuchFileException e) {
+            if (!IGNORES_VANISHED_TARGET) {
+                throw e;
+            }
+        }
     }
 
     private static void checkMoveOptions(CopyOption... options) {
@@ -122,7 +135,7 @@ final class Moves {
             if (both.target == Target.MISSING) {
                 create(target, source, () -> both.source, asked);
             } else if (both.target == Target.REPLACED) {
-                systemCall(() -> files.delete(target));
+                deleteReplaced(target);
             }
             return both;
         });
