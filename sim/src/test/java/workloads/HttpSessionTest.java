@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -85,6 +86,30 @@ class HttpSessionTest {
                         .post("/set", "a=; Path=/ui; Max-Age=0")
                         .get("/ui")
                         .expect("cookie[]"));
+    }
+
+    static void explicitCookies(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/set", "a=1")
+                        .get("/echo")
+                        .withHeader("Cookie", "b=2")
+                        .expect("cookie[b=2]"),
+                script().header("Cookie", "b=2")
+                        .post("/set", "a=1")
+                        .get("/echo")
+                        .expect("cookie[b=2; a=1]"));
+    }
+
+    @Test
+    void cookie_header_of_one_request_replaces_the_session_except_in_a_plan_of_version_06() {
+        Sim run = RUNS.seed("explicitCookies", 1);
+        assertThat(Runs.describe(run)).isEqualTo("passed");
+        assertThat(Runs.describe(RUNS.plan("explicitCookies", run.plan()))).isEqualTo("passed");
+
+        Plan older = run.plan()
+                .withKnobs(Maps.filterKeys(run.plan().knobs(), knob -> !knob.equals("workload.replaced-cookies")));
+        assertThat(Runs.describe(RUNS.plan("explicitCookies", older))).contains("cookie[b=2; a=1]");
     }
 
     @SimTest(seeds = 1)

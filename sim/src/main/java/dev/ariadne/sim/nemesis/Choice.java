@@ -21,6 +21,8 @@ public enum Choice {
     STANDARD_HTTP("standard-http"),
     /** A script behaves as in version 0.4, which ignored cookies and redirects, and began each retry with the first request. */
     PLAIN_HTTP("plain-http"),
+    /** A request's own {@code Cookie} header replaces the cookies of a script that version 0.5 could run, as it did in that version. */
+    REPLACED_COOKIES("replaced-cookies"),
     /** The requests for one entity race, instead of meeting faults. */
     REQUEST_RACES("request-races"),
     /** The run omits the alarms that only restate another finding, and locates a hang in the task that is stuck. */
@@ -55,7 +57,7 @@ public enum Choice {
     private boolean isDefaultIn(Branch run) {
         long seed = run.given().seed();
         return switch (this) {
-            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS, POLLED_FALLBACK ->
+            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, REPLACED_COOKIES, MERGED_FINDINGS, POLLED_FALLBACK ->
                 run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
             case IDLE_AFTER_GROWTH -> run.picksSettings() && run.isVaried();

@@ -6,12 +6,14 @@ import dev.ariadne.sim.workload.load.Reference;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
  * The behaviour of a script in one run. The replay of a plan must send the same bytes as the release that saved the plan, and no other class knows
  * those releases.
  *
+ * @param replacesCookies whether the {@code Cookie} header of a single request replaces the cookies of the session
  * @param escapesValues whether a body escapes its saved values
  * @param validatesJson whether malformed JSON can be a wrong response
  * @param literalNames the built-in placeholders that the script means as text
@@ -21,6 +23,7 @@ record Dialect(
         CookieRule cookies,
         RedirectRule redirects,
         MissingData missingData,
+        boolean replacesCookies,
         boolean escapesValues,
         boolean validatesJson,
         List<String> literalNames,
@@ -53,33 +56,39 @@ record Dialect(
 
     /** Returns the dialect of a script that the test has opened itself. */
     static Dialect withoutLoad(Script script) {
-        return current(script, /* checksEffects= */ false);
+        return current(script, /* checksEffects= */ false, () -> true);
     }
 
     /** @param replaysPlainHttp the result of {@link #replaysPlainHttp} */
     static Dialect of(Script script, Harness harness, boolean checksEffects, boolean replaysPlainHttp) {
         if (harness.chooses(Choice.STANDARD_HTTP) || !fitsRelease05(script) || checksEffects) {
-            return current(script, checksEffects);
+            return current(script, checksEffects, () -> harness.chooses(Choice.REPLACED_COOKIES));
         }
         boolean isRelease04 = replaysPlainHttp && fitsRelease04(script);
         return new Dialect(
                 isRelease04 ? CookieRule.IGNORED : CookieRule.UNSCOPED,
                 isRelease04 ? RedirectRule.IGNORED : RedirectRule.TRUSTED,
                 isRelease04 ? MissingData.ORDINARY_FAILURE : MissingData.EXCUSED_BY_RESTART,
+                /* replacesCookies= */ true,
                 /* escapesValues= */ false,
                 /* validatesJson= */ false,
                 textOfRelease05(script),
                 fitsRelease04(script));
     }
 
-    private static Dialect current(Script script, boolean checksEffects) {
+    /** @param mayReplaceCookies is false for a plan of version 0.6, which added the header's cookies to those of every script */
+    private static Dialect current(Script script, boolean checksEffects, BooleanSupplier mayReplaceCookies) {
+        boolean mayBeOlder = fitsRelease05(script) && !checksEffects;
         return new Dialect(
                 CookieRule.CHOSEN,
                 RedirectRule.CHECKED,
                 MissingData.EXCUSED_BY_RESTART_OR_EXPIRY,
+                mayBeOlder
+                        && script.declared.stream().anyMatch(ScriptRequest::hasCookieHeader)
+                        && mayReplaceCookies.getAsBoolean(),
                 /* escapesValues= */ true,
                 /* validatesJson= */ true,
-                fitsRelease05(script) && !checksEffects ? textOfRelease05(script) : List.of(),
+                mayBeOlder ? textOfRelease05(script) : List.of(),
                 fitsRelease04(script));
     }
 
@@ -91,7 +100,10 @@ record Dialect(
         return fitsRelease04(script)
                 && !harness.chooses(Choice.STANDARD_HTTP)
                 && harness.chooses(Choice.PLAIN_HTTP)
-                && harness.reference().get(Reference.measurementOf(workload, NEEDS_SESSION)).orElse(0) == 0;
+                && harness.reference()
+                                .get(Reference.measurementOf(workload, NEEDS_SESSION))
+                                .orElse(0)
+                        == 0;
     }
 
     /** Returns the placeholders that were ordinary text in version 0.5. */

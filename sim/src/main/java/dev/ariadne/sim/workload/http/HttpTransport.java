@@ -91,9 +91,8 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
             }
             boolean follows = shared.dialect.redirects() != Dialect.RedirectRule.IGNORED
                     && !Boolean.FALSE.equals(script.followsRedirects);
-            Optional<URI> target = request.accepts(status) || !follows
-                    ? Optional.empty()
-                    : shared.dialect.targetOf(response);
+            Optional<URI> target =
+                    request.accepts(status) || !follows ? Optional.empty() : shared.dialect.targetOf(response);
             if (target.isEmpty()) {
                 return response;
             } else if (route.size() > REDIRECTS_MAX) {
@@ -122,7 +121,8 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
 
     private boolean redirectsToLogin(ScriptRequest request, Response response) {
         return !script.mayEndOnLoginPage(request)
-                && shared.dialect.targetOf(response)
+                && shared.dialect
+                        .targetOf(response)
                         .filter(target -> Redirects.leadsToLogin(response.uri(), target))
                         .isPresent();
     }
@@ -161,7 +161,9 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
             String explicit = headers.remove("cookie");
             boolean expectsRejection =
                     !request.statuses.isEmpty() && request.statuses.stream().allMatch(status -> status >= 400);
-            if (explicit != null && (!shared.dialect.choosesCookies() || explicit.isEmpty() || expectsRejection)) {
+            boolean replaces =
+                    !shared.dialect.choosesCookies() || (shared.dialect.replacesCookies() && request.hasCookieHeader());
+            if (explicit != null && (replaces || explicit.isEmpty() || expectsRejection)) {
                 headers.put("cookie", explicit);
             } else {
                 List<String> preferred = explicit == null

@@ -68,6 +68,10 @@ final class ScriptRequest {
         return !READS.contains(method);
     }
 
+    boolean hasCookieHeader() {
+        return headers.keySet().stream().anyMatch("cookie"::equalsIgnoreCase);
+    }
+
     boolean isDelete() {
         return method.equals("DELETE");
     }
