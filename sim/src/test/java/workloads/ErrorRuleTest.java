@@ -151,4 +151,16 @@ class ErrorRuleTest {
                 .doesNotContain("read without a timeout", "more time");
         assertThat(runs.failure("readsForever")).contains("read without a timeout");
     }
+
+    /** The stack locates the finding, whose ID must be the same in every JVM. */
+    @Test
+    void stack_of_a_waiting_client_has_no_class_whose_name_contains_an_address() {
+        Throwable where =
+                new Runs(ErrorRuleTest.class).seed("waitsForLock", 1).checks().where();
+
+        assertThat(where.getSuppressed()[0].getStackTrace())
+                .extracting(StackTraceElement::getClassName)
+                .contains(ErrorRuleTest.class.getName())
+                .noneMatch(name -> name.contains("/0x"));
+    }
 }

@@ -39,10 +39,11 @@ public final class Stacks {
         return plain(new Throwable().getStackTrace());
     }
 
-    /** Returns a stack trace without the simulator's frames. */
+    /** Returns a stack trace without the simulator's frames, and without those of hidden classes, whose names differ between JVMs. */
     static StackTraceElement[] plain(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .filter(frame -> !frame.getClassName().startsWith("dev.ariadne.sim.")
+                        && !frame.getClassName().contains("/")
                         && !frame.getMethodName().startsWith("$ariadne$"))
                 .toArray(StackTraceElement[]::new);
     }
