@@ -233,4 +233,16 @@ class WorkloadTest {
         assertThat(RUNS.failure("wrongPath"))
                 .contains("No operation of user succeeds, even without faults", "PUT /typo/user-", "returned 404");
     }
+
+    static void addsStoreTooLate(Sim sim) {
+        sim.workload("app", id -> {}).threads(1);
+        sim.after(ofSeconds(5), () -> sim.embeddedWorkload("store", () -> id -> {}));
+        sim.run();
+    }
+
+    @Test
+    void embedded_workload_that_would_never_run_is_rejected() {
+        assertThat(new Runs(WorkloadTest.class).failure("addsStoreTooLate"))
+                .contains("sim.run has already begun, so it cannot run the workload store");
+    }
 }
