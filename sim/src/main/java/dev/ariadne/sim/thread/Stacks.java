@@ -39,13 +39,29 @@ public final class Stacks {
         return plain(new Throwable().getStackTrace());
     }
 
-    /** Returns a stack trace without the simulator's frames, and without those of hidden classes, whose names differ between JVMs. */
+    /** Returns a stack trace without the simulator's frames. */
     static StackTraceElement[] plain(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .filter(frame -> !frame.getClassName().startsWith("dev.ariadne.sim.")
-                        && !frame.getClassName().contains("/")
                         && !frame.getMethodName().startsWith("$ariadne$"))
+                .map(Stacks::withStableName)
                 .toArray(StackTraceElement[]::new);
+    }
+
+    /** The stack of another thread can have hidden classes, such as those of lambdas. Their names end with numbers that differ between JVMs. */
+    private static StackTraceElement withStableName(StackTraceElement frame) {
+        if (frame.getClassName().indexOf('/') < 0) {
+            return frame;
+        }
+        String name = frame.getClassName().replaceFirst("(\\$\\d+)?/.*", "");
+        return new StackTraceElement(
+                null,
+                frame.getModuleName(),
+                null,
+                name,
+                frame.getMethodName(),
+                frame.getFileName(),
+                frame.getLineNumber());
     }
 
     /** Whether a frame belongs to the program or one of its libraries, as opposed to the JDK or the simulator. */

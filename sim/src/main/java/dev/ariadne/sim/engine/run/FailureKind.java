@@ -127,8 +127,10 @@ public record FailureKind(String title, String place) {
         Throwable where = failure.where();
         if (isOfSimulator(failure)) { // a client that did not finish has supplied its stack
             return Stream.of(where.getSuppressed())
-                    .flatMap(stuck ->
-                            Streams.findLast(Stream.of(stuck.getStackTrace()).filter(Frames::isOfUser)).stream())
+                    .flatMap(stuck -> Streams.findLast(Stream.of(stuck.getStackTrace())
+                                    .filter(frame -> Frames.isOfUser(frame)
+                                            && !frame.getClassName().endsWith("$$Lambda")))
+                            .stream())
                     .toList();
         } else if (where instanceof NoStack || of(failure).place.isEmpty()) {
             return List.of();
