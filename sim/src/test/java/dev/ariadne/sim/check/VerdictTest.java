@@ -35,7 +35,7 @@ class VerdictTest {
     private static final Observation LEAKS = alarm(LEAK, CERTAIN);
     private static final Observation ASSERTS = new Observation.Failure("Assertion", "wrong sum", new AssertionError());
     private static final Observation OPERATION_FAILS =
-            new Observation.Uncaught("wrong echo", new AssertionError("wrong echo"), List.of(lineOf(9)), true);
+            new Observation.Uncaught("wrong echo", new AssertionError("wrong echo"), List.of(), true);
     private static final Observation ENDS = new Observation.TestEnded();
     private static final Observation LOGS = new Observation.Warnings(List.of("slow disk"));
 
@@ -173,11 +173,7 @@ class VerdictTest {
 
     /** Each check has its own line of code. */
     private static Observation alarm(GenericCheck check, Certainty certainty) {
-        StackTraceElement[] stack = {lineOf(100 + check.ordinal())};
+        StackTraceElement[] stack = {new StackTraceElement("shop." + check, "call", "Client.java", 1)};
         return new Observation.OfCheck(check, new Alarm("seen", stack, null), certainty);
-    }
-
-    private static StackTraceElement lineOf(int number) {
-        return new StackTraceElement("shop.Client", "call", "Client.java", number);
     }
 }
