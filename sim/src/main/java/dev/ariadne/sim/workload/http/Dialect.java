@@ -35,7 +35,7 @@ record Dialect(
         IGNORED,
         /** Every request has all cookies, unless it has an explicit header. */
         UNSCOPED,
-        /** The script or its trials choose a {@link CookieMode}, and an explicit header adds to those cookies. */
+        /** The script or its trials choose a {@link CookieMode}. */
         CHOSEN
     }
 
@@ -54,9 +54,9 @@ record Dialect(
         EXCUSED_BY_RESTART_OR_EXPIRY
     }
 
-    /** Returns the dialect of a script that the test has opened itself. */
+    /** Returns the dialect of a script that the test has opened itself. Such a script has no access to the plan. */
     static Dialect withoutLoad(Script script) {
-        return current(script, /* checksEffects= */ false, () -> true);
+        return current(script, /* checksEffects= */ false, () -> false);
     }
 
     /** @param replaysPlainHttp the result of {@link #replaysPlainHttp} */
