@@ -9,7 +9,10 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.membership.VoteResult;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,8 +46,12 @@ final class DigestComparison {
         Digests with(Address peer, Digests own) throws IOException;
     }
 
-    /** The result of the latest comparison with a member, at the highest common index. */
-    private record Result(long index, boolean differs) {}
+    /**
+     * The result of the latest comparison with a member, at the highest common index.
+     *
+     * @param applied the highest index that both nodes had applied at that time
+     */
+    private record Result(long index, boolean differs, long applied) {}
 
     private final Exchange exchange;
     private final Consumer<String> warnings;
@@ -53,7 +60,7 @@ final class DigestComparison {
     private volatile List<NodeId> differing = List.of();
     private volatile DigestCheck check = DigestCheck.PENDING;
 
-    /** The applied index when this node caught up. A member that is further behind cannot confirm this node's data. */
+    /** The applied index when this node caught up. An agreement counts only if both nodes had reached it. */
     private long caughtUpIndex = Long.MAX_VALUE;
 
     /** The member to query first, so that an unreachable member does not delay the {@link #check}. */
@@ -99,29 +106,37 @@ final class DigestComparison {
     String compareWithAll(Sample own) {
         List<Digests> different = new ArrayList<>();
         List<Digests> others = new ArrayList<>();
-        Map<NodeId, Boolean> timeouts = new TreeMap<>();
+        Map<NodeId, Boolean> unreachable = new TreeMap<>();
         for (Map.Entry<NodeId, Address> member : unconfirmed(own)) {
             try {
                 Digests other = exchange.with(member.getValue(), own.digests());
                 (compare(own, other) ? different : others).add(other);
             } catch (IOException e) {
                 // The member is unreachable, has no digests or runs an older version. The next call queries it again.
-                if (e.getCause() instanceof SocketTimeoutException) {
-                    timeouts.put(member.getKey(), false);
+                if (isUnreachable(e.getCause())) {
+                    unreachable.put(member.getKey(), false);
                 }
             }
         }
-        finishCheck(own, others, own.membership().configuration().quorum().vote(timeouts) != VoteResult.LOST);
+        finishCheck(own, others, own.membership().configuration().quorum().vote(unreachable) != VoteResult.LOST);
         return findMajority(own, different);
+    }
+
+    /** Distinguishes an unreachable member from a member that closes the connection because it has no digests. */
+    private static boolean isUnreachable(@Nullable Throwable cause) {
+        return cause instanceof SocketTimeoutException
+                || cause instanceof ConnectException
+                || cause instanceof NoRouteToHostException
+                || cause instanceof UnknownHostException;
     }
 
     /**
      * Decides the check if no member has confirmed this node's data.
      *
      * @param others the responses that showed no difference
-     * @param isInTime false if the timeouts leave no quorum, so that this node may just have been overloaded or disconnected
+     * @param hasQuorum false if the unreachable members leave no quorum, so that their silence shows nothing
      */
-    private synchronized void finishCheck(Sample own, List<Digests> others, boolean isInTime) {
+    private synchronized void finishCheck(Sample own, List<Digests> others, boolean hasQuorum) {
         // A member that is ahead has not confirmed the data only because it had no index in common with this node.
         boolean mustRetry =
                 others.stream().anyMatch(other -> own.isMember(other.from()) && other.applied() >= caughtUpIndex);
@@ -130,7 +145,7 @@ final class DigestComparison {
         }
         if (!differing.isEmpty()) {
             check = DigestCheck.FAILED;
-        } else if (isInTime) {
+        } else if (hasQuorum) {
             check = DigestCheck.PASSED;
         }
     }
@@ -138,7 +153,8 @@ final class DigestComparison {
     private synchronized List<Map.Entry<NodeId, Address>> unconfirmed(Sample own) {
         publish(own);
         Identity self = own.digests().from();
-        Result confirmed = new Result(own.membership().index(), false);
+        long applied = own.membership().index();
+        Result confirmed = new Result(applied, false, applied);
         List<Map.Entry<NodeId, Address>> addresses = new ArrayList<>();
         own.membership().addresses().contacts().forEach((id, contact) -> {
             boolean isPeer =
@@ -169,7 +185,9 @@ final class DigestComparison {
         }
         // Equal digests at an earlier index do not refute a difference.
         if (previous == null || differs || index >= previous.index()) {
-            results.put(other.from(), new Result(index, differs));
+            results.put(
+                    other.from(),
+                    new Result(index, differs, Math.min(own.digests().applied(), other.applied())));
             publish(own);
         }
         return differs;
@@ -183,11 +201,9 @@ final class DigestComparison {
     private void publish(Sample own) {
         results.keySet().removeIf(peer -> !own.isMember(peer));
         lineages.keySet().retainAll(results.keySet());
-        results.forEach((peer, result) -> {
-            if (!result.differs() && lineageOf(peer).applied() >= caughtUpIndex) {
-                check = DigestCheck.PASSED;
-            }
-        });
+        if (results.values().stream().anyMatch(result -> !result.differs() && result.applied() >= caughtUpIndex)) {
+            check = DigestCheck.PASSED;
+        }
         differing = results.entrySet().stream()
                 .filter(result -> result.getValue().differs())
                 .map(result -> result.getKey().nodeId())

@@ -13,6 +13,7 @@ import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.DigestComparison.Sample;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,6 +177,36 @@ class DigestComparisonTest {
         comparison.caughtUp(1_000, null);
         comparison.compareWithAll(sample(3, "123"));
         assertThat(comparison.check()).isEqualTo(DigestCheck.FAILED);
+    }
+
+    @Test
+    void agreement_before_the_node_has_caught_up_does_not_confirm_the_data() {
+        peers.put(2, diverged(2, 0, 0));
+        Sample own = sample(2, "12");
+        comparison.respond(new Sample(digests(1, 'a', 600), own.membership()), peers.get(2));
+        comparison.caughtUp(1_000, null);
+        comparison.compareWithAll(own);
+        assertThat(comparison.check()).isEqualTo(DigestCheck.FAILED);
+    }
+
+    @Test
+    void member_that_is_ahead_confirms_the_data_at_an_earlier_common_index() {
+        peers.put(2, digests(2, 'a', 1_100));
+        comparison.caughtUp(1_000, null);
+        comparison.compareWithAll(sample(2, "12"));
+        assertThat(comparison.check()).isEqualTo(DigestCheck.PASSED);
+    }
+
+    @Test
+    void check_waits_while_a_majority_is_down() {
+        DigestComparison alone = new DigestComparison(
+                (peer, own) -> {
+                    throw new IOException(peer.port() == 2 ? new ConnectException() : new SocketTimeoutException());
+                },
+                warnings::add);
+        alone.caughtUp(1_000, NodeId.of(3));
+        alone.compareWithAll(sample(3, "123"));
+        assertThat(alone.check()).isEqualTo(DigestCheck.PENDING);
     }
 
     @Test
