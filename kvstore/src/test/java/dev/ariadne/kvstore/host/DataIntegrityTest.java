@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
 import dev.ariadne.kvstore.server.ServerConfig;
+import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.wiring.UnsafeRestartException;
 import dev.ariadne.sim.junit.OnMachine;
@@ -106,6 +107,24 @@ class DataIntegrityTest extends KvNodeFixture {
                     .isInstanceOf(UnsafeRestartException.class)
                     .hasMessageContaining("mount it or move it back");
         }
+    }
+
+    @Test
+    void rejected_start_with_the_directory_of_another_cluster_must_not_be_repeated() throws Exception {
+        List<Address> members = cluster.subList(0, 2);
+        start(config(1, cluster.subList(2, 3)));
+        nodes.remove(1).close();
+        Path foreign = Files.move(data(1), temporary.resolve("foreign"));
+        start(config(1, members));
+        start(config(2, members));
+        assertThat(ask(2, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
+        stopAndWipe(1);
+        Files.move(foreign, data(1));
+
+        // The same start would succeed while node 2 is down.
+        assertThatThrownBy(() -> start(joining(1, members.get(0), members)))
+                .isInstanceOf(UnsafeRestartException.class)
+                .hasMessageContaining("a cluster with different addresses");
     }
 
     @Test

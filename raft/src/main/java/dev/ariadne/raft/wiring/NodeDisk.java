@@ -162,18 +162,22 @@ final class NodeDisk implements Closeable {
         String mismatch = disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
                 + config.cluster() + ": " + known + ". ";
         if (newest == null) {
-            throw new IOException(mismatch + config.remedies().foreignDisk());
+            throw foreign(mismatch + config.remedies().foreignDisk());
         }
         Contact own = newest.membership().addresses().get(self.nodeId());
         if (own == null || (own.incarnation() != 0 && own.incarnation() != self.incarnation())) {
-            throw new IOException(
-                    mismatch + "That cluster is running, but this directory is no longer a member's. To rejoin,"
-                            + " add a node with an unused ID, and start it with an empty directory and "
-                            + config.remedies().joinOption());
+            throw foreign(mismatch + "That cluster is running, but this directory is no longer a member's. To rejoin,"
+                    + " add a node with an unused ID, and start it with an empty directory and "
+                    + config.remedies().joinOption());
         } else if (!config.isAt(own.address())) {
-            throw new IOException(mismatch + "That cluster is running, and expects the node at " + own.address()
+            throw foreign(mismatch + "That cluster is running, and expects the node at " + own.address()
                     + ". If this is the right directory, " + config.remedies().changedAddress());
         }
+    }
+
+    /** A joining node detects a foreign directory only while a member responds, so a repeated start could accept it. */
+    private IOException foreign(String message) {
+        return config.joins() ? new UnsafeRestartException(message) : new IOException(message);
     }
 
     /** Returns the reason why the node must stop if its files have vanished, and otherwise null. The call may block. */
