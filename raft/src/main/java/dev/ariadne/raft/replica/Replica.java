@@ -2,6 +2,7 @@ package dev.ariadne.raft.replica;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FailureListener;
 import dev.ariadne.raft.host.Wire;
@@ -49,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result of a command
  */
 public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Object> implements Closeable {
+    /** How long a slow logger may delay the exit of a JVM whose main thread has ended. */
+    private static final Duration EXIT_DELAY_MAX = Duration.ofSeconds(10);
+
     /** A session cannot be evicted before its time, so this limits how long a wrong clock occupies memory. */
     private static final long CLOCK_LEAD_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
@@ -57,6 +61,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
     private final FailureListener failures;
     private final Callbacks callbacks;
     private final NodeLog log;
+    private final boolean exitsOnStop;
     private final NodeHost host;
     private final Requests requests;
     private final ReplicaService<R> service;
@@ -93,6 +98,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
     private Replica(Builder<S, R> settings) throws IOException {
         state = settings.state;
         config = settings.hostConfig();
+        exitsOnStop = settings.exitsOnStop;
         callbacks = new Callbacks("replica-" + config.id());
         LoggerSink sink = new LoggerSink(config.id(), settings.logger, callbacks);
         log = new NodeLog(sink);
@@ -128,7 +134,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         if (settings.closesOnExit) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::closeBeforeExit, "close-replica-" + config.id()));
         }
-        if (settings.exitsOnStop) {
+        if (exitsOnStop) {
             int unsafeRestartStatus = settings.unsafeRestartStatus;
             var unused = stopped().whenComplete((none, cause) -> {
                 int failureStatus = host.isRestartUnsafe() ? unsafeRestartStatus : 1;
@@ -403,7 +409,25 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         failure = new IOException(detail, bug);
         requests.stop(detail, bug, 0);
         failures.failed(reason, bug);
+        if (exitsOnStop) {
+            keepJvmAliveUntilExit();
+        }
         stop("has failed");
+    }
+
+    /**
+     * Starts a thread that is not a daemon. A main thread that waits for {@link #stopped} could otherwise end the JVM
+     * first, with its own exit status.
+     */
+    private void keepJvmAliveUntilExit() {
+        Thread thread = new Thread(
+                () -> {
+                    released.exceptionally(closeFailure -> null).join();
+                    Uninterruptibles.sleepUninterruptibly(EXIT_DELAY_MAX);
+                },
+                "exit-replica-" + config.id());
+        thread.setDaemon(false);
+        thread.start();
     }
 
     private void stop(String event) {

@@ -9,6 +9,7 @@ import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,5 +59,24 @@ class ReplicaProcessTest {
         });
         sim.await("the exit", ofSeconds(10), () -> machine.exitStatus().isPresent());
         assertThat(machine.exitStatus()).hasValue(65);
+    }
+
+    @SimTest(seeds = 3)
+    void main_thread_that_ends_with_the_replica_does_not_replace_the_exit_status(Sim sim) {
+        Machine machine = sim.server("n1", WaitingServer.class);
+        sim.await("the exit", ofSeconds(10), () -> machine.exitStatus().isPresent());
+        assertThat(machine.exitStatus()).hasValue(65);
+    }
+
+    /** A server that has no threads of its own, and loses its directory. */
+    public static final class WaitingServer {
+        public static void main(String[] args) throws IOException {
+            var node = Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
+                    .logger(new RecordingLogger())
+                    .exitOnStop(65)
+                    .start();
+            Files.move(Path.of("/data"), Path.of("/renamed"));
+            node.stopped().exceptionally(failure -> null).join();
+        }
     }
 }
