@@ -22,33 +22,40 @@ import org.junit.jupiter.api.Tag;
 /** Checks which replicas stop or report ready when their digests differ. */
 @Tag("live")
 class ReplicaDigestTest {
-    private static final UnaryOperator<Replica.Builder<Tally, Integer>> NO_DIGEST =
-            builder -> builder.snapshotEvery(10);
-    private static final UnaryOperator<Replica.Builder<Tally, Integer>> DIGEST =
-            builder -> NO_DIGEST.apply(builder).digest(Tally::count);
-    private static final UnaryOperator<Replica.Builder<Tally, Integer>> CHANGED_DIGEST =
-            builder -> NO_DIGEST.apply(builder).digest(tally -> 31L * tally.count());
+    /** The settings of a node, which differ in their digest function. */
+    private enum Digest implements UnaryOperator<Replica.Builder<Tally, Integer>> {
+        NONE,
+        USUAL,
+        CHANGED;
+
+        @Override
+        public Replica.Builder<Tally, Integer> apply(Replica.Builder<Tally, Integer> builder) {
+            long factor = this == CHANGED ? 31 : 1;
+            Replica.Builder<Tally, Integer> plain = builder.snapshotEvery(10);
+            return this == NONE ? plain : plain.digest(tally -> factor * tally.count());
+        }
+    }
 
     /** A time in which the nodes compare their digests more than once. */
     private static final Duration COMPARISONS = ofSeconds(5);
 
     @SimTest(seeds = 1)
     void copy_of_a_wrong_state_does_not_outvote_the_right_node_even_after_restarts(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 3, DIGEST);
+        List<ReplicaMachine> nodes = cluster(sim, 3, Digest.USUAL);
         ReplicaMachine wrong = nodes.get(0);
         ReplicaMachine right = nodes.get(1);
         ReplicaMachine copy = nodes.get(2);
         copy.close();
         corrupt(wrong);
         write(wrong, 30);
-        copy.start(3, DIGEST).get(Replica::ready);
+        copy.start(3, Digest.USUAL).get(Replica::ready);
         assertOnlyReports(sim, right, wrong, copy);
 
         wrong.get(node -> node.transferLeadership(copy.id));
         write(copy, 30);
         for (ReplicaMachine node : List.of(right, copy, wrong, right)) {
             node.close();
-            node.start(3, DIGEST);
+            node.start(3, Digest.USUAL);
             assertOnlyReports(sim, right, wrong, copy);
         }
         assertThat(right.count()).isEqualTo(copy.count() - 1);
@@ -56,34 +63,34 @@ class ReplicaDigestTest {
 
     @SimTest(seeds = 1)
     void copies_do_not_make_a_majority_of_five(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 5, DIGEST);
+        List<ReplicaMachine> nodes = cluster(sim, 5, Digest.USUAL);
         List<ReplicaMachine> copies = nodes.subList(3, 5);
         copies.forEach(ReplicaMachine::close);
         corrupt(nodes.get(0));
         write(nodes.get(0), 30);
-        copies.forEach(copy -> copy.start(5, DIGEST));
+        copies.forEach(copy -> copy.start(5, Digest.USUAL));
 
         assertOnlyReports(sim, nodes.get(1), nodes.get(0), nodes.get(3), nodes.get(4));
     }
 
     @SimTest(seeds = 1)
     void new_member_with_the_snapshot_of_a_wrong_leader_has_no_vote(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 2, DIGEST);
+        List<ReplicaMachine> nodes = cluster(sim, 2, Digest.USUAL);
         ReplicaMachine wrong = nodes.get(0);
         corrupt(wrong);
         write(wrong, 30);
         wrong.get(node -> node.addVoter(3, "n3:7000"));
         ReplicaMachine copy = new ReplicaMachine(sim, 3)
-                .start(3, builder -> DIGEST.apply(builder).join());
+                .start(3, builder -> Digest.USUAL.apply(builder).join());
 
         assertOnlyReports(sim, nodes.get(1), wrong, copy);
     }
 
     @SimTest(seeds = 1)
     void wrong_node_stops_after_all_nodes_have_restarted_from_snapshots(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 3, DIGEST);
+        List<ReplicaMachine> nodes = cluster(sim, 3, Digest.USUAL);
         nodes.forEach(ReplicaMachine::close);
-        nodes.forEach(node -> node.start(3, DIGEST));
+        nodes.forEach(node -> node.start(3, Digest.USUAL));
         nodes.forEach(node -> node.get(Replica::ready));
         ReplicaMachine wrong = nodes.get(1);
         corrupt(wrong);
@@ -94,25 +101,25 @@ class ReplicaDigestTest {
 
     @SimTest(seeds = 1)
     void changed_function_stops_the_first_node_before_it_is_ready_and_can_be_rolled_back(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 3, DIGEST);
-        nodes.forEach(node -> restartPromptly(sim, node, DIGEST));
+        List<ReplicaMachine> nodes = cluster(sim, 3, Digest.USUAL);
+        nodes.forEach(node -> restartPromptly(sim, node, Digest.USUAL));
         ReplicaMachine first = nodes.get(0);
         first.close();
-        first.start(3, CHANGED_DIGEST);
+        first.start(3, Digest.CHANGED);
 
         assertThatThrownBy(() -> first.get(Replica::ready)).hasCauseInstanceOf(ReplicaException.class);
         assertThatThrownBy(() -> first.get(Replica::stopped)).hasMessageContaining("delete the file .diverged");
         first.call(node -> Files.deleteIfExists(first.directory().resolve(".diverged")));
-        first.start(3, DIGEST).get(Replica::ready);
+        first.start(3, Digest.USUAL).get(Replica::ready);
     }
 
     @SimTest(seeds = 1)
     void changed_function_is_not_ready_even_without_a_majority_against_it(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 3, DIGEST);
+        List<ReplicaMachine> nodes = cluster(sim, 3, Digest.USUAL);
         nodes.get(1).close();
         ReplicaMachine first = nodes.get(2);
         first.close();
-        first.start(3, CHANGED_DIGEST).count();
+        first.start(3, Digest.CHANGED).count();
 
         assertThat(first.rejects(Reason.BUSY, Replica::ready)).hasMessageContaining("no member agrees");
         sim.runFor(COMPARISONS);
@@ -122,21 +129,21 @@ class ReplicaDigestTest {
 
     @SimTest(seeds = 1)
     void rolling_restarts_add_and_remove_a_function(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 3, NO_DIGEST);
-        for (var settings : List.of(DIGEST, NO_DIGEST, CHANGED_DIGEST)) {
+        List<ReplicaMachine> nodes = cluster(sim, 3, Digest.NONE);
+        for (var settings : List.of(Digest.USUAL, Digest.NONE, Digest.CHANGED)) {
             nodes.forEach(node -> restartPromptly(sim, node, settings));
         }
     }
 
     @SimTest(seeds = 1)
     void unreachable_member_does_not_delay_readiness(Sim sim) {
-        List<ReplicaMachine> nodes = cluster(sim, 3, DIGEST);
+        List<ReplicaMachine> nodes = cluster(sim, 3, Digest.USUAL);
         nodes.get(0).get(node -> node.transferLeadership(3));
         ReplicaMachine restarted =
                 nodes.stream().filter(node -> node.id == 2).findAny().orElseThrow();
         nodes.stream().filter(node -> node.id == 1).forEach(node -> node.machine.disconnect(restarted.machine));
 
-        restartPromptly(sim, restarted, DIGEST);
+        restartPromptly(sim, restarted, Digest.USUAL);
     }
 
     @SimTest(seeds = 1)
