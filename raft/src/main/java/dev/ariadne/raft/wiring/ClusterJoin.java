@@ -144,17 +144,18 @@ final class ClusterJoin {
     }
 
     private Roster newest(Discovery discovery) throws IOException {
-        return discovery
-                .newest()
-                .orElseThrow(() -> new IOException("node " + config.id() + " cannot join: no member responded; "
-                        + (config.others().isEmpty()
-                                ? "add the address of a running member to "
-                                        + config.remedies().membersOption()
-                                : String.join("; ", discovery.silences()))
-                        + ". " + config.data()
-                        + " has no data, so if this node has run before, mount its directory or move it back."
-                        + " Only to create a new, empty cluster, start each founder once "
-                        + config.remedies().withoutJoin()));
+        return discovery.newest().orElseThrow(() -> new IOException(describeSilence(discovery)));
+    }
+
+    private String describeSilence(Discovery discovery) {
+        boolean isAlone = config.others().isEmpty();
+        String silences = isAlone ? "" : String.join("; ", discovery.silences()) + ". ";
+        String option = config.remedies().membersOption();
+        return "node " + config.id() + " cannot join: no member responded; " + silences + config.data()
+                + " has no data, so if this node has run before, mount its directory or move it back."
+                + " Only to create a new, empty cluster, start each founder once "
+                + config.remedies().withoutJoin()
+                + (isAlone ? ". To join a cluster, add the address of a running member to " + option : "");
     }
 
     /**
