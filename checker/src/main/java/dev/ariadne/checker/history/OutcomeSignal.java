@@ -8,7 +8,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member of a record says about the outcome of its operation. This type holds the spellings that Go, Python
+ * The outcome that one field of a record indicates for its operation. This type holds the spellings that Go, Python
  * and Java programs use, and {@link RecordedResponse} combines the signals of a record. It is public only for the fast
  * reader of transactions.
  */

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** Says what a check has seen, or that a run has reached a point that its verdict depends on. An observation has no severity; see {@link Verdict}. */
+/** An event that can change the verdict of a run, such as the result of a check. {@link Verdict} decides its severity. */
 @Internal
 public sealed interface Observation {
     /** Says how much an alarm proves, and how it relates to the other failures of its run. */
