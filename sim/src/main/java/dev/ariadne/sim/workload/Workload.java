@@ -47,9 +47,6 @@ public final class Workload {
     /** The operations of which the check of effects has seen all requests acknowledged. */
     final Set<String> completed = new LinkedHashSet<>();
 
-    @Nullable
-    Duration timeLimit;
-
     int confirmingOperations;
     boolean retries;
     boolean probesCapacity;
@@ -66,6 +63,7 @@ public final class Workload {
     private int threads = DEFAULT_THREADS;
     private Duration interval = Duration.ofSeconds(1);
     private boolean hasOwnInterval;
+    private @Nullable Duration timeLimit;
     private Duration recoveryLimit = Recovery.LIMIT;
     private boolean reopens = true;
     private boolean hasStarted;
@@ -249,6 +247,7 @@ public final class Workload {
                 checksEffects() ? EffectSettings.FIRST_NUMBER : 1,
                 /* isReadAtEnd= */ checksEffects()
                         || (setup instanceof HttpScript script && script.builder.hasFinalRequests()),
+                timeLimit,
                 recoveryLimit,
                 List.copyOf(expected));
     }

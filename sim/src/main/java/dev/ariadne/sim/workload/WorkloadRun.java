@@ -5,11 +5,9 @@ import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.checks.Aftermath;
 import dev.ariadne.sim.workload.checks.CheckedLoad;
-import dev.ariadne.sim.workload.checks.ErrorRule;
+import dev.ariadne.sim.workload.checks.LoadChecks;
 import dev.ariadne.sim.workload.checks.RequestSender;
 import dev.ariadne.sim.workload.checks.Symptoms;
-import dev.ariadne.sim.workload.checks.TimeLimitCheck;
-import dev.ariadne.sim.workload.checks.TrafficCheck;
 import dev.ariadne.sim.workload.http.LoadScript;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -59,11 +57,7 @@ final class WorkloadRun {
         symptoms = new Symptoms(workload.ids.acknowledged(), workload.retries, load::now);
         load.add(symptoms);
         load.add(aftermath);
-        if (workload.timeLimit != null) {
-            load.add(new TimeLimitCheck(load, workload.timeLimit));
-        }
-        load.add(new ErrorRule(load));
-        load.add(new TrafficCheck(load));
+        LoadChecks.addAllTo(load);
         return load;
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A fault can make an operation fail if it {@linkplain FaultReach reaches} the workload, and its effects last until the system has recovered.
  */
-public final class ErrorRule implements LoadCheck {
+final class ErrorRule implements LoadCheck {
     private final Load load;
     private final Harness harness;
     private final HeldTime held;
@@ -48,7 +48,7 @@ public final class ErrorRule implements LoadCheck {
     /** A failure, and the recent faults of which one must explain it. */
     private record Excused(Failure failure, List<Fault> faults) {}
 
-    public ErrorRule(Load load) {
+    ErrorRule(Load load) {
         this.load = load;
         harness = load.harness();
         silence = new SilentClient(load, harness);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that each operation of a load ends within the limit that the test has declared. Only a fault or a hold on the workload's own machine can
  * delay a timeout, and only for as long as it lasts. Times are nanoseconds.
  */
-public final class TimeLimitCheck implements LoadCheck {
+final class TimeLimitCheck implements LoadCheck {
     /** Many timers check their deadlines only every 100 ms. */
     private static final long TIMER_SLACK = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -29,10 +29,16 @@ public final class TimeLimitCheck implements LoadCheck {
     /** The operations that have raised an alarm because they were still running after their limit. */
     private final Set<String> overdue = new TreeSet<>();
 
-    public TimeLimitCheck(Load load, Duration limit) {
+    private TimeLimitCheck(Load load, Duration limit) {
         this.load = load;
         this.limit = limit;
         harness = load.harness();
+    }
+
+    /** Returns a check that does nothing if the test has not declared a limit. */
+    static LoadCheck of(Load load) {
+        Duration limit = load.settings().timeLimit();
+        return limit == null ? new LoadCheck() {} : new TimeLimitCheck(load, limit);
     }
 
     /** Raises an alarm if an operation that begins now is still running well after its limit. */

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Detects operations that still succeed after the faults but no longer send their data, for example because they only fill a buffer. */
-public final class TrafficCheck implements LoadCheck {
+final class TrafficCheck implements LoadCheck {
     private static final String BYTES = "bytes-per-operation";
     private static final int SHORT_SERIES_MAX = 100;
 
@@ -34,7 +34,7 @@ public final class TrafficCheck implements LoadCheck {
         }
     }
 
-    public TrafficCheck(Load load) {
+    TrafficCheck(Load load) {
         this.load = load;
         harness = load.harness();
     }

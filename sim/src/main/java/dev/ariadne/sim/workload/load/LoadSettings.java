@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param reopens whether an embedded store is opened again after a failed operation
  * @param firstNumber the number in the ID of the first operation
  * @param isReadAtEnd whether the end of the run reads the data of each operation, which makes every operation more costly
+ * @param timeLimit the time within which each operation must end, if the test has declared one
  * @param expected the exceptions that the test has declared
  */
 public record LoadSettings(
@@ -31,6 +32,7 @@ public record LoadSettings(
         boolean reopens,
         int firstNumber,
         boolean isReadAtEnd,
+        @Nullable Duration timeLimit,
         Duration recoveryLimit,
         List<Class<? extends Exception>> expected) {
     /** Returns whether the test has declared an exception, which a future may have wrapped. */
