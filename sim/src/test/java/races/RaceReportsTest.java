@@ -127,7 +127,7 @@ class RaceReportsTest {
     }
 
     @Test
-    void race_in_test_code_is_only_listed_even_in_a_strict_test() throws IOException {
+    void race_in_test_code_is_only_a_question_even_in_a_strict_test() throws IOException {
         assertThat(samples.failures("helper_of_the_test")).isEmpty();
         assertThat(samples.summary("helper_of_the_test"))
                 .containsSubsequence(
@@ -137,7 +137,8 @@ class RaceReportsTest {
                         "calls get",
                         "at races.Orderings",
                         "sim.ignoreViolation",
-                        "-Dsim.seed=2");
+                        "-Dsim.seed=2")
+                .containsPattern("question +\\S+ +DATA_RACE: Orderings.map");
     }
 
     @Test

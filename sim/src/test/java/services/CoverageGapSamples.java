@@ -4,12 +4,9 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.ariadne.sim.check.Tolerated;
-import dev.ariadne.sim.check.Tolerated.Kind;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
@@ -124,15 +121,5 @@ class CoverageGapSamples {
     void late_files(Sim sim) {
         sim.server("writer", LateWriter.class).readyOnLog("ready");
         sim.run(Faults.usual().without(FaultKind.DISK_FULL).during(Duration.ofSeconds(2)));
-    }
-
-    /** {@code AftermathTest} checks which programs cause these entries. */
-    @SimTest(seeds = 2)
-    void spared_findings(Sim sim) {
-        Machine app = sim.client("app", () -> {});
-        for (Kind kind : List.of(Kind.BACKLOG, Kind.UNTESTED_LIMIT, Kind.SHARED_VARIABLE)) {
-            Services.tolerate(app, new Tolerated(kind, kind.name(), kind.name()));
-        }
-        sim.run();
     }
 }

@@ -58,13 +58,6 @@ class CoverageGapsTest {
                         .doesNotContain("DISK_FULL"));
     }
 
-    @Test
-    void console_and_summary_name_possible_leaks_and_doubtfully_explained_failures() throws IOException {
-        assertThat(consoleAndSummary("spared_findings"))
-                .allSatisfy(text -> assertThat(text)
-                        .contains("Not tested: BACKLOG", "Not tested: UNTESTED_LIMIT", "Not tested: SHARED_VARIABLE"));
-    }
-
     private List<String> consoleAndSummary(String method) throws IOException {
         ByteArrayOutputStream console = new ByteArrayOutputStream();
         PrintStream original = System.out;

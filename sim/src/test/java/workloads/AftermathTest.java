@@ -4,7 +4,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.PassedFinding;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -125,7 +126,7 @@ class AftermathTest {
         Sim run = run(mode);
 
         assertThat(run.warnings()).isEmpty();
-        assertThat(listed(run, Tolerated.Kind.BACKLOG))
+        assertThat(questions(run, GenericCheck.DOUBTFUL_GROWTH))
                 .singleElement()
                 .asString()
                 .startsWith("workloads.Proxy.pending");
@@ -133,19 +134,21 @@ class AftermathTest {
 
     @ParameterizedTest
     @CsvSource({"keeps 500 entries, 1", "keeps 8 entries, 0", "drains, 0"})
-    void small_queue_is_listed_if_only_its_presumed_limit_prevents_a_warning(String mode, int lines) throws Exception {
+    void small_queue_is_a_question_if_only_its_presumed_limit_prevents_a_warning(String mode, int lines)
+            throws Exception {
         Sim run = run("proxy", "mode " + MODES.indexOf(mode), "cut-link from=2 to=1 for=2500000000");
 
         assertThat(run.warnings()).isEmpty();
-        assertThat(listed(run, Tolerated.Kind.UNTESTED_LIMIT))
+        assertThat(questions(run, GenericCheck.DOUBTFUL_GROWTH))
                 .hasSize(lines)
-                .allMatch(line -> line.matches("workloads.Proxy.pending on proxy has 1?\\d elements.*"));
+                .allMatch(line -> line.matches("(?s)workloads.Proxy.pending on proxy has 1?\\d elements.*"));
     }
 
-    private static List<String> listed(Sim run, Tolerated.Kind kind) {
-        return Simulator.of(run).tolerated().stream()
-                .filter(each -> each.kind() == kind)
-                .map(Tolerated::description)
+    private static List<String> questions(Sim run, GenericCheck check) {
+        return Simulator.of(run).alarms().verdict().passedFindings().stream()
+                .filter(each -> each.kind() == PassedFinding.Kind.QUESTION
+                        && each.warning().startsWith(check.name()))
+                .map(each -> each.violation().detail())
                 .toList();
     }
 
@@ -271,7 +274,7 @@ class AftermathTest {
             throws Exception {
         Sim run = run("failsOnce", "workload.idle-inspection false", fault + " for=1000000");
 
-        assertThat(listed(run, Tolerated.Kind.SHARED_VARIABLE)).isEmpty();
+        assertThat(questions(run, GenericCheck.DOUBTFUL_ERROR)).isEmpty();
         assertThat(run.warnings())
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
@@ -311,7 +314,7 @@ class AftermathTest {
         assertThat(run.warnings())
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
-        assertThat(listed(run, Tolerated.Kind.SHARED_VARIABLE))
+        assertThat(questions(run, GenericCheck.DOUBTFUL_ERROR))
                 .hasSize(1 - warnings)
                 .allMatch(line -> line.contains("the failure of app-20 only through a variable"));
     }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Observation {
     /** Says how much an alarm proves, and how it relates to the other failures of its run. */
     enum Certainty {
+        /** The alarm is harmless in many programs, so it fails only a test that requests its check. */
+        QUESTION,
         /** A correct program can cause the alarm too. */
         DOUBTFUL,
         /** The alarm shows a bug, but it may be the consequence of an earlier failure. */
@@ -61,6 +63,12 @@ public sealed interface Observation {
 
     static OfCheck doubtful(GenericCheck check, String detail, StackTraceElement[] stack, @Nullable Throwable cause) {
         return new OfCheck(check, new Alarm(detail, stack, cause), Certainty.DOUBTFUL);
+    }
+
+    /** @param subject is equal for the questions that a team would decide together, in any run */
+    static OfCheck question(GenericCheck check, String subject, String detail) {
+        Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(subject);
+        return new OfCheck(check, alarm, Certainty.QUESTION);
     }
 
     static OfCheck fatal(GenericCheck check, String detail) {

@@ -81,7 +81,7 @@ public record Policy(
                 || switch (check.byDefault) {
                     case FAILS -> true;
                     case FAILS_WITH_WORKLOAD -> is(Mode.WITH_WORKLOAD);
-                    case WARNS -> false;
+                    case WARNS, QUESTION -> false;
                 };
     }
 

@@ -8,18 +8,14 @@ public enum Severity {
     FAILURE,
     WARNING,
 
+    /** Only the team can say whether the finding is a bug. It does not even fail a strict test. */
+    QUESTION,
+
     /** The team knows the finding, so it neither fails the test nor warns. */
     ACCEPTED;
 
-    /**
-     * Decides the severity of an alarm in its run, and of a finding in its test.
-     *
-     * @param isCertain false if a correct program can cause the finding too
-     */
-    public static Severity of(boolean isCertain, boolean isStrict, boolean isAccepted) {
-        if (isAccepted) {
-            return ACCEPTED;
-        }
-        return isCertain || isStrict ? FAILURE : WARNING;
+    /** Returns the severity of a finding that has failed a run. A correct program can fail in a harsh run. */
+    public static Severity ofFailedRun(boolean isHarsh, boolean isStrict) {
+        return isHarsh && !isStrict ? WARNING : FAILURE;
     }
 }

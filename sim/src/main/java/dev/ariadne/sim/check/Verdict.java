@@ -2,6 +2,7 @@ package dev.ariadne.sim.check;
 
 import dev.ariadne.sim.check.KnownFindings.Knobs;
 import dev.ariadne.sim.check.Observation.OfCheck;
+import dev.ariadne.sim.check.PassedFinding.Kind;
 import dev.ariadne.sim.check.Policy.Mode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,6 +38,9 @@ public final class Verdict {
 
     /** The first warning for each check and line of code. */
     private final Map<String, PassedFinding> warnings = new LinkedHashMap<>();
+
+    /** The first question for each check and evidence. */
+    private final Map<String, PassedFinding> questions = new LinkedHashMap<>();
 
     /** The known findings that have occurred, by their knobs. */
     private final Map<String, PassedFinding> deferred = new LinkedHashMap<>();
@@ -76,6 +80,7 @@ public final class Verdict {
     private Verdict(Verdict earlier) {
         failed = earlier.failed;
         warnings.putAll(earlier.warnings);
+        questions.putAll(earlier.questions);
         deferred.putAll(earlier.deferred);
         others.addAll(earlier.others);
         remarks.addAll(earlier.remarks);
@@ -124,7 +129,7 @@ public final class Verdict {
     }
 
     public List<PassedFinding> passedFindings() {
-        return Stream.of(deferred.values(), warnings.values(), others)
+        return Stream.of(deferred.values(), warnings.values(), others, questions.values())
                 .flatMap(Collection::stream)
                 .toList();
     }
@@ -144,12 +149,12 @@ public final class Verdict {
         return mergeTargets.values().stream().anyMatch(each -> each.alarm().getCause() == thrown);
     }
 
-    /** Returns whether a violation is only a warning, unless the test is strict or requests its check. */
+    /** Returns whether a violation is at most a warning, unless the test is strict or requests its check. */
     public static boolean onlyWarnsByDefault(Violation violation) {
         return violation.check().equals(STRICT_WARNING)
                 || Arrays.stream(GenericCheck.values())
-                        .anyMatch(check ->
-                                check.title.equals(violation.check()) && check.byDefault == GenericCheck.Default.WARNS);
+                        .anyMatch(check -> check.title.equals(violation.check())
+                                && check.byDefault.compareTo(GenericCheck.Default.WARNS) >= 0);
     }
 
     long timesIgnored(String text) {
@@ -176,7 +181,8 @@ public final class Verdict {
     /** Returns whether a certain alarm of a check would fail the run. */
     boolean failsOn(GenericCheck check, Policy policy) {
         boolean isStrict = policy.is(Mode.STRICT) && policy.is(Mode.WATCHING);
-        return Severity.of(policy.trusts(check), isStrict, isOff(check, policy)) == Severity.FAILURE;
+        return !isOff(check, policy)
+                && (policy.trusts(check) || (isStrict && check.byDefault != GenericCheck.Default.QUESTION));
     }
 
     // Rules.
@@ -204,6 +210,13 @@ public final class Verdict {
             case CERTAIN -> addCertain(seen, now);
             case INDEPENDENT -> addIndependent(seen, now);
             case PRECEDING -> replaceFailure(() -> addCertain(seen, now));
+            case QUESTION -> {
+                if (now.policy.requested().contains(seen.check())) {
+                    addIndependent(seen, now);
+                } else {
+                    addQuestion(seen, now);
+                }
+            }
             case DOUBTFUL -> {
                 if (now.policy.is(Mode.STRICT)) {
                     addIndependent(seen, now);
@@ -245,11 +258,36 @@ public final class Verdict {
         GenericCheck check = seen.check();
         if (failed == null) {
             addCertain(seen, now);
-        } else if (failsOn(check, now.policy)
-                && !now.policy.ignores(check.title, seen.detail())
-                && !isConsequence(seen)) {
-            warnAfterFailure(check.title, seen.detail(), seen.alarm(), textOf(seen), now);
+        } else if (isConsequence(seen) || now.policy.ignores(check.title, seen.detail())) {
+            return;
+        } else if (failsOn(check, now.policy)) {
+            addFurtherFailure(check.title, seen.alarm(), textOf(seen), /* isIndependent= */ true, now);
+        } else {
+            warn(seen, now);
         }
+    }
+
+    private void addQuestion(OfCheck seen, Moment now) {
+        GenericCheck check = seen.check();
+        if (isHeard(check, now.policy) && !now.policy.ignores(check.title, seen.detail())) {
+            questions.putIfAbsent(check + Evidence.of(seen.alarm()), passed(Kind.QUESTION, seen, now));
+        }
+    }
+
+    /** Returns whether a check may warn or raise a question. */
+    private boolean isHeard(GenericCheck check, Policy policy) {
+        return policy.is(Mode.WATCHING) && !isOff(check, policy);
+    }
+
+    private PassedFinding passed(Kind kind, OfCheck seen, Moment now) {
+        boolean followsFailure = failed != null || !deferred.isEmpty();
+        return new PassedFinding(
+                kind,
+                !followsFailure || seen.certainty() == Observation.Certainty.INDEPENDENT,
+                now.violation(seen.check().title, seen.detail()),
+                seen.alarm(),
+                textOf(seen),
+                null);
     }
 
     private boolean isConsequence(OfCheck seen) {
@@ -257,28 +295,28 @@ public final class Verdict {
     }
 
     private void warn(OfCheck seen, Moment now) {
-        if (now.policy.is(Mode.WATCHING) && !isOff(seen.check(), now.policy)) {
+        if (isHeard(seen.check(), now.policy)) {
             String place = placeOf(seen.alarm());
             warnings.putIfAbsent(
-                    seen.check() + (place.isEmpty() ? seen.detail() : place),
-                    new PassedFinding(
-                            now.violation(seen.check().title, seen.detail()), seen.alarm(), textOf(seen), null));
+                    seen.check() + (place.isEmpty() ? seen.detail() : place), passed(Kind.WARNING, seen, now));
         }
     }
 
     /**
-     * Records an alarm that would have failed the run, if the run had no failure yet. If the team has accepted that failure, the search repeats the run
-     * with a plan that rejects the alarm. The alarm then replaces the failure.
+     * Records an alarm that would have failed the run, if the run had no failure yet. To report the alarm, the search repeats the run with a
+     * plan that rejects it. The alarm then replaces the failure.
      */
-    private void warnAfterFailure(String name, String detail, Alarm alarm, String warning, Moment now) {
+    private void addFurtherFailure(String name, Alarm alarm, String text, boolean isIndependent, Moment now) {
+        String detail = String.valueOf(alarm.getMessage());
         String knob = Knobs.of(name, alarm, stackOf(alarm)).exact();
         if (now.policy.known().rejected().contains(knob)) {
             Failed earlier = Objects.requireNonNull(failed);
-            others.add(new PassedFinding(earlier.violation, earlier.where, null, null));
+            others.add(new PassedFinding(Kind.FURTHER_FAILURE, true, earlier.violation, earlier.where, null, null));
             replaceFailure(() -> fail(name, detail, alarm, now));
             newFinding = null;
         } else {
-            others.add(new PassedFinding(now.violation(name, detail), alarm, warning, knob));
+            others.add(new PassedFinding(
+                    Kind.FURTHER_FAILURE, isIndependent, now.violation(name, detail), alarm, text, knob));
         }
     }
 
@@ -295,7 +333,9 @@ public final class Verdict {
         Knobs knobs = Knobs.of(name, where, stack);
         Optional<String> known = knobs.firstIn(now.policy.known());
         if (known.isPresent()) {
-            deferred.putIfAbsent(known.get(), new PassedFinding(now.violation(name, detail), where, null, known.get()));
+            deferred.putIfAbsent(
+                    known.get(),
+                    new PassedFinding(Kind.KNOWN, false, now.violation(name, detail), where, null, known.get()));
         } else if (newFinding == null && failed == null && !now.policy.ignores(name, detail)) {
             newFinding = knobs;
         }
@@ -328,9 +368,10 @@ public final class Verdict {
             String detail = warning + "\nTo accept it, pass a part of its text to sim.ignoreViolation.";
             Alarm alarm = new Alarm(detail, new StackTraceElement[0], null);
             if (!own.contains(warning) && (!isStrict || now.policy.ignores(STRICT_WARNING, detail))) {
-                others.add(new PassedFinding(now.violation(STRICT_WARNING, detail), alarm, warning, null));
+                others.add(new PassedFinding(
+                        Kind.WARNING, false, now.violation(STRICT_WARNING, detail), alarm, warning, null));
             } else if (!own.contains(warning) && failed != null) {
-                warnAfterFailure(STRICT_WARNING, detail, alarm, warning, now);
+                addFurtherFailure(STRICT_WARNING, alarm, warning, /* isIndependent= */ false, now);
             }
             if (isStrict && !defer(STRICT_WARNING, detail, alarm, List.of(), now)) {
                 fail(STRICT_WARNING, detail, alarm, now);

@@ -5,6 +5,7 @@ import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.check.Observation.Certainty;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a run has the detector, and which of its races are listed, warn or fail. */
+/** Decides whether a run has the detector, and which of its races are harmful. */
 public final class RaceCheck {
     /** The knob of a run that has the detector. */
     public static final String KNOB = "race-detector";
@@ -101,20 +102,13 @@ public final class RaceCheck {
         found.clear();
         boolean hasOtherFailure = hasFailed;
         for (Listed each : listed.values()) {
-            if (isRequested || each.isHarmful) {
-                // The alarm has no line, so that all races on one field are one finding.
-                String detail = each.race.summary() + "\n" + each.race.acceptance();
-                Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject());
-                if (hasFailed) {
-                    alarms.report(
-                            new Observation.OfCheck(GenericCheck.DATA_RACE, alarm, Observation.Certainty.INDEPENDENT));
-                    hasOtherFailure &= alarms.verdict().violation() != null
-                            && !alarm.equals(alarms.verdict().where());
-                } else {
-                    alarms.report(
-                            new Observation.OfCheck(GenericCheck.DATA_RACE, alarm, Observation.Certainty.CERTAIN));
-                }
-            }
+            // The alarm has no line, so that all races on one field are one finding.
+            String detail = each.race.summary() + "\n" + each.race.acceptance();
+            Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject());
+            Certainty certainty = each.isHarmful ? Certainty.INDEPENDENT : Certainty.QUESTION;
+            alarms.report(new Observation.OfCheck(GenericCheck.DATA_RACE, alarm, certainty));
+            hasOtherFailure &= alarms.verdict().violation() != null
+                    && !alarm.equals(alarms.verdict().where());
         }
         if (hasOtherFailure) {
             listed.clear();

@@ -12,6 +12,7 @@ import static dev.ariadne.sim.check.Observation.Certainty.DOUBTFUL;
 import static dev.ariadne.sim.check.Observation.Certainty.FATAL;
 import static dev.ariadne.sim.check.Observation.Certainty.INDEPENDENT;
 import static dev.ariadne.sim.check.Observation.Certainty.PRECEDING;
+import static dev.ariadne.sim.check.Observation.Certainty.QUESTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Observation.Certainty;
@@ -61,6 +62,7 @@ class VerdictTest {
         Policy acceptsOutage = knowing(OUTAGE, KnownFindings.ACCEPTED);
         Observation bug = alarm(PROGRAMMING_ERROR, CERTAIN);
         Observation lateLeak = alarm(LEAK, INDEPENDENT);
+        Observation asks = alarm(LEAK, QUESTION);
         return Stream.of(
                 when("no observation", USUAL, ENDS).gives(PASSES),
                 when("the first failure counts", USUAL, ASSERTS, OUTAGE).gives("Assertion"),
@@ -83,6 +85,16 @@ class VerdictTest {
                         .gives(PASSES, "No recovery"),
                 when("a doubt in a strict test", STRICT, alarm(RECOVERY, DOUBTFUL))
                         .gives("No recovery"),
+                when("a question, twice", USUAL, asks, asks).gives(PASSES, "Leak"),
+                when("a question in a strict test", STRICT, asks, ENDS).gives(PASSES, "Leak"),
+                when("a requested question", USUAL.failingOn(LEAK), asks).gives("Leak"),
+                when("a question of an accepted check", USUAL.accepting(LEAK), asks)
+                        .gives(PASSES),
+                when("an ignored question", USUAL.ignoring("seen"), asks).gives(PASSES),
+                when("a question in a reference run", USUAL.failingOn(LEAK).with(Mode.REFERENCE), asks)
+                        .gives(PASSES),
+                when("an independent warning after a failure", USUAL, ASSERTS, lateLeak)
+                        .gives("Assertion", "Leak"),
                 when("a dependent alarm after a failure", STRICT, ASSERTS, LEAKS)
                         .gives("Assertion"),
                 when("an independent alarm after a failure", STRICT, ASSERTS, lateLeak)

@@ -161,9 +161,11 @@ public final class BatchResults {
         return failure;
     }
 
-    /** Returns the findings that fail the test, the most serious first. */
+    /** Returns the findings that have failed a run and therefore get a report, the most serious first. */
     public List<Finding> failures() {
-        return findings.of(Severity.FAILURE);
+        return findings.of(Severity.FAILURE).stream()
+                .filter(finding -> !finding.lacksOwnRun())
+                .toList();
     }
 
     public Statistics statistics() {
@@ -181,6 +183,15 @@ public final class BatchResults {
     /** Returns the whole text of each warning, with the command that turns it into a report. */
     List<String> warnings() {
         return findings.of(Severity.WARNING).stream().map(this::describeWarning).toList();
+    }
+
+    /** Returns the whole text of each question, with the command that replays its run. */
+    List<String> questions() {
+        return findings.of(Severity.QUESTION).stream()
+                .map(finding -> "question (" + finding.run.name() + "): "
+                        + finding.first.warning().orElseThrow().replace("\n", "\n    ")
+                        + "\n    Replay: " + finding.run.command(runner).text())
+                .toList();
     }
 
     private String describeWarning(Finding finding) {

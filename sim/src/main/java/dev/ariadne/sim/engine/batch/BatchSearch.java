@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
+import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.engine.run.Search;
@@ -19,6 +20,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.text.Quantities;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -90,6 +92,7 @@ final class BatchSearch {
             repeatFirstRun();
             search.startingWhile(() -> (!time.isUp() || (lacksFaults && sources.sweep.lacksTrials())) && !isStopped)
                     .run(options.threads(), sources::newTrace);
+            isolateFurtherFailures();
         }
         progress.clear();
         results.seconds = progress.seconds();
@@ -163,6 +166,20 @@ final class BatchSearch {
         lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
     }
 
+    /** Repeats each run that had several failures, so that each of them ends one run and can get a report. */
+    private void isolateFurtherFailures() {
+        List<Branch> runs = results.findings.inOrderOfRuns(Severity.FAILURE).stream()
+                .flatMap(finding -> finding.ownRun().stream())
+                .toList();
+        new Search(runner, RunSource.of(runs), runner.hang, (branch, run) -> {
+                    add(branch, run, /* isAdditional= */ true);
+                    return stop.permitsFailures();
+                })
+                .revising(results.findings.acceptance::revise)
+                .startingWhile(() -> stop.permitsFailures() && !time.deadline.hasPassed() && !runner.needsIsolation())
+                .run(1, sources::newTrace);
+    }
+
     /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. No deadline prevents this, because the verdict depends on it. */
     private void repeatFirstRun() {
         RunResult first = results.first;
@@ -221,9 +238,10 @@ final class BatchSearch {
         if (progressFile != null) {
             sweep.ifPresentOrElse(begun -> begun.save(results.seedsRun), resumed::keepCoverage);
             Stream<Plan> found = results.findings.all().stream()
-                    .filter(finding -> finding.severity != Severity.ACCEPTED)
-                    .limit(SAVED_FINDINGS_MAX)
-                    .map(finding -> finding.planForNextJob);
+                    .filter(finding -> finding.severity.compareTo(Severity.WARNING) <= 0)
+                    .map(finding -> finding.planForNextJob)
+                    .distinct()
+                    .limit(SAVED_FINDINGS_MAX);
             resumed.jobEnded(
                     selection.count(),
                     Stream.concat(found, sources.saved.unrepeated().stream()).toList());

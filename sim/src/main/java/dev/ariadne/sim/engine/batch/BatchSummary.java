@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.Finding;
@@ -8,6 +9,7 @@ import dev.ariadne.sim.engine.report.SweepSummary;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.BatchReport;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,9 @@ import java.util.Optional;
 final class BatchSummary {
     private static final int FINDING_WIDTH = 150;
     private static final String FINDINGS = "Findings: ";
+
+    /** A program with many harmless data races would otherwise fill the console. */
+    private static final int QUESTIONS_ON_CONSOLE = 5;
 
     private final Runner runner;
     private final BatchResults results;
@@ -58,7 +63,8 @@ final class BatchSummary {
         }
         lines.addAll(exceptions());
         lines.addAll(results.warnings());
-        lines.addAll(findings());
+        lines.addAll(results.questions());
+        lines.addAll(findings(Integer.MAX_VALUE));
         if (results.codeCoverage != null) {
             lines.add(details);
         }
@@ -72,17 +78,16 @@ final class BatchSummary {
             lines.addAll(results.coverage.scheduleLines());
         }
         lines.addAll(exceptions());
-        lines.addAll(results.tolerated.urgentGaps());
-        results.races.summary().ifPresent(lines::add);
+        results.tolerated.omittedDiskFaults().ifPresent(lines::add);
         results.warnings().stream().findFirst().ifPresent(lines::add);
-        lines.addAll(findings());
+        lines.addAll(findings(QUESTIONS_ON_CONSOLE));
         lines.addAll(coverage(/* namesHandlers= */ true));
         return underHeadline(lines);
     }
 
     /** Returns the lines that end the output of a failed test. Build tools print them twice, so the coverage has only one line. */
     List<String> ending() {
-        List<String> lines = findings();
+        List<String> lines = findings(QUESTIONS_ON_CONSOLE);
         List<String> coverage = coverage(/* namesHandlers= */ false);
         if (!coverage.isEmpty()) {
             lines.add(String.join(". ", coverage));
@@ -137,9 +142,11 @@ final class BatchSummary {
         return lines;
     }
 
-    private List<String> findings() {
+    private List<String> findings(int questionsMax) {
         List<String> lines = new ArrayList<>();
-        for (Finding finding : results.findings.all()) {
+        List<Finding> questions = results.findings.of(Severity.QUESTION);
+        List<Finding> omitted = questions.stream().skip(questionsMax).toList();
+        for (Finding finding : Iterables.filter(results.findings.all(), each -> !omitted.contains(each))) {
             lines.add(lineOf(
                     results.findings.isUnsaved(finding)
                             ? "unsaved"
@@ -152,6 +159,12 @@ final class BatchSummary {
                     "stale",
                     id,
                     "No run has shown this finding. If it is fixed, remove it from " + AcceptedFile.NAME + "."));
+        }
+        if (!questions.isEmpty()) {
+            lines.add("A question does not fail the test. Read "
+                    + (omitted.isEmpty() ? "the details" : "all " + questions.size() + " questions") + " in "
+                    + runner.folder.pathOf(SeedBatch.SUMMARY_FILE) + ", and accept the harmless ones with "
+                    + SimOption.ACCEPT + ".");
         }
         for (int i = 0; i < lines.size(); i++) {
             lines.set(i, (i == 0 ? FINDINGS : " ".repeat(FINDINGS.length())) + lines.get(i));
@@ -176,6 +189,9 @@ final class BatchSummary {
         } else if (results.findings.acceptance.entryFor(finding.id).isPresent() && !finding.first.followsFault()) {
             runs += "; accepted only after faults, but now occurs without any";
         }
-        return finding.severity == Severity.WARNING ? runs + "; " + finding.run.argument(runner) : runs;
+        if (finding.lacksOwnRun()) {
+            return runs + " with another failure; fix or accept that one to get a report";
+        }
+        return finding.severity == Severity.FAILURE ? runs : runs + "; " + finding.run.argument(runner);
     }
 }

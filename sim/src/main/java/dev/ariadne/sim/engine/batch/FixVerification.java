@@ -2,6 +2,7 @@ package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
+import dev.ariadne.sim.check.PassedFinding;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
@@ -204,7 +205,7 @@ final class FixVerification {
                 .findFirst()
                 .orElse(null);
         if (found != null) {
-            SimFailure report = found.severity == Severity.FAILURE
+            SimFailure report = batch.failures().contains(found)
                     ? batch.diagnose(found)
                     : new SimFailure(
                             List.of(
@@ -224,10 +225,12 @@ final class FixVerification {
         }
     }
 
-    /** A partial fix can change the evidence. If the plan names no finding, any failed run may show its bug. */
+    /** A partial fix can change the evidence, but a question counts only if the plan names it. If the plan names no finding, any failed run may show its bug. */
     private boolean mayBeSameBug(Occurrence occurrence) {
         return FindingId.of(given)
-                .map(id -> id.place().equals(occurrence.id().place()))
+                .map(id -> occurrence.is(PassedFinding.Kind.QUESTION)
+                        ? id.equals(occurrence.id())
+                        : id.place().equals(occurrence.id().place()))
                 .orElse(occurrence.warning().isEmpty());
     }
 

@@ -16,12 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Collects the data races of several runs, one for each field. */
 final class RaceList {
-    private static final int NAMED_MAX = 3;
-
     private final Runner runner;
     private final Map<String, Entry> entries = new TreeMap<>();
     private int checkedRuns;
@@ -68,15 +65,6 @@ final class RaceList {
                 entry.listed.race().subject(),
                 entry,
                 (known, other) -> known.listed.orBetter(other.listed).equals(known.listed) ? known : other);
-    }
-
-    /** Returns the line for the console, if there is a race. */
-    Optional<String> summary() {
-        String names = entries.keySet().stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
-        String more = entries.size() > NAMED_MAX ? " and " + (entries.size() - NAMED_MAX) + " more" : "";
-        return entries.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Data races: " + names + more + "; see " + runner.folder.pathOf(SeedBatch.SUMMARY_FILE));
     }
 
     List<String> report() {

@@ -69,7 +69,9 @@ final class ResultsFile {
                 results.findings.stale().stream().map(FindingId::toString).toList());
         Path plans = copy == null ? null : copy.toAbsolutePath().getParent();
         for (Finding finding : results.findings.inOrderOfRuns(Severity.FAILURE)) {
-            failures.put(finding.id, new FailureJson(finding, runner.command(finding.failedRun(), plans)));
+            if (!finding.lacksOwnRun()) {
+                failures.put(finding.id, new FailureJson(finding, runner.command(finding.failedRun(), plans)));
+            }
         }
     }
 

@@ -64,11 +64,14 @@ final class StopRule {
         return !keepsGoing && !failedChecks.isEmpty();
     }
 
+    /** Returns whether the batch may still add a failure to those that it has. */
+    boolean permitsFailures() {
+        return failuresLeft > 0 && failedChecks.size() < checksMax;
+    }
+
     /** @param isExploring whether the sweep has faults that it has never tried */
     boolean isMet(boolean isExploring) {
         boolean isClear = repeatsSinceNew >= REPEATS_MAX || seedsSinceNew >= SEEDS_MAX || eventsSinceNew >= EVENTS_MAX;
-        return failuresLeft <= 0
-                || failedChecks.size() >= checksMax
-                || (endsWithFailure() && isClear && (!isExploring || streak >= STREAK_MAX));
+        return !permitsFailures() || (endsWithFailure() && isClear && (!isExploring || streak >= STREAK_MAX));
     }
 }

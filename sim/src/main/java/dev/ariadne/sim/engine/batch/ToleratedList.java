@@ -22,9 +22,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Ranks the errors and gaps that a batch has tolerated. They often show which assertion or operation a test lacks. */
@@ -36,15 +36,8 @@ final class ToleratedList {
     private static final Set<Kind> OF_ALL_RUNS =
             EnumSet.of(Kind.SHARED_ENUM, Kind.OMITTED_DISK_FAULTS, Kind.MAPPED_FILE);
 
-    private static final Set<Kind> GAPS = Sets.union(
-            OF_ALL_RUNS,
-            EnumSet.of(
-                    Kind.BACKLOG,
-                    Kind.UNTESTED_LIMIT,
-                    Kind.SHARED_VARIABLE,
-                    Kind.UNREACHED_THRESHOLD,
-                    Kind.UNCALLED_METHODS,
-                    Kind.WORKLOAD_GAP));
+    private static final Set<Kind> GAPS =
+            Sets.union(OF_ALL_RUNS, EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP));
 
     /** Bounds the memory for a program whose error messages never repeat. */
     private static final int ERRORS_MAX = 1_000;
@@ -121,14 +114,12 @@ final class ToleratedList {
         return lines;
     }
 
-    /** Returns the gaps that the console shows: a collection that may have no limit, a failure that may have no excuse, and disk faults that the user probably expects. */
-    List<String> urgentGaps() {
-        return Stream.of(Kind.BACKLOG, Kind.UNTESTED_LIMIT, Kind.SHARED_VARIABLE, Kind.OMITTED_DISK_FAULTS)
-                .flatMap(kind -> errors.values().stream()
-                        .filter(entry -> entry.kind == kind)
-                        .limit(1))
-                .map(entry -> "Not tested: " + describe(entry))
-                .toList();
+    /** Returns the only gap that the console shows, because the user probably expects those faults. */
+    Optional<String> omittedDiskFaults() {
+        return errors.values().stream()
+                .filter(entry -> entry.kind == Kind.OMITTED_DISK_FAULTS)
+                .findFirst()
+                .map(entry -> "Not tested: " + describe(entry));
     }
 
     /** Returns the numbers of errors and of gaps, as phrases. */

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.engine.finding;
 
+import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.check.Verdict;
 import dev.ariadne.sim.engine.run.FailureKind;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of a search that show one bug. */
@@ -38,12 +41,16 @@ public final class Finding {
     /** The first run, if it has failed with this finding. */
     private final @Nullable RunResult failed;
 
+    /** The first run, if another failure has ended it. */
+    private final @Nullable Branch shared;
+
     private final List<Long> seeds = new ArrayList<>();
     private int runs;
     private int endedRuns;
     private boolean alwaysFollowsFault = true;
 
-    Finding(FindingId id, Severity severity, Occurrence first, Branch branch, RunResult result) {
+    /** @param isFurther whether this finding would have failed the run, if the run had no other failure */
+    Finding(FindingId id, Severity severity, Occurrence first, Branch branch, RunResult result, boolean isFurther) {
         this.id = id;
         this.severity = severity;
         this.first = first;
@@ -52,7 +59,8 @@ public final class Finding {
                 result.given() == null ? null : SavedPlans.of(result).withKnob(FindingId.KNOB, id.toString()));
         origins = branch.origins();
         planForNextJob = SavedPlans.forNextJob(result);
-        failed = first.passed() == null ? result : null;
+        failed = first.passed() == null && !isFurther ? result : null;
+        shared = isFurther ? branch : null;
     }
 
     void add(Occurrence occurrence, RunResult result) {
@@ -62,6 +70,18 @@ public final class Finding {
         if (result.given() == null) {
             seeds.add(result.seed());
         }
+    }
+
+    /** Returns whether this finding has occurred only after another failure of the same run. A report needs a run that ends with its finding. */
+    public boolean lacksOwnRun() {
+        return shared != null;
+    }
+
+    /** Returns a variant of the first run that ends with this finding, if the finding needs one and the run can continue that far. */
+    public Optional<Branch> ownRun() {
+        return Optional.ofNullable(shared)
+                .flatMap(branch -> first.knobOfStrictWarning()
+                        .map(knob -> branch.withKnobs(ImmutableMap.of(knob, KnownFindings.REJECTED))));
     }
 
     /** Returns the first run of a finding that has ended that run. */

@@ -5,6 +5,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.KnownFindings;
+import dev.ariadne.sim.check.PassedFinding.Kind;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
@@ -41,32 +42,47 @@ public final class Findings {
         Set<FindingId> seen = new LinkedHashSet<>();
         Finding failure = null;
         for (Occurrence occurrence : Occurrence.allOf(run)) {
-            // A strict run has already turned its own warnings into failures.
-            boolean isWarning = occurrence.warning().isPresent();
-            Severity severity = Severity.of(
-                    !isWarning && !branch.isHarsh(), isStrict && !isWarning, acceptance.accepts(occurrence));
-            boolean isSecondary = failure != null || (occurrence.passed() != null && !isWarning);
-            if ((isSecondary && severity != Severity.ACCEPTED) || !seen.add(idOf(occurrence))) {
-                continue; // the finding has a run of its own, or it may be a consequence of this run's failure
+            boolean isAccepted = acceptance.accepts(occurrence);
+            if ((!isAccepted && isOmitted(occurrence, failure != null)) || !seen.add(idOf(occurrence))) {
+                continue;
             }
-            Finding finding = add(occurrence, severity, branch, run);
-            failure = occurrence.passed() == null && severity != Severity.ACCEPTED ? finding : failure;
-            if (occurrence.passed() == null) {
+            boolean wouldFail = occurrence.passed() == null || (failure != null && occurrence.is(Kind.FURTHER_FAILURE));
+            Severity severity = isAccepted
+                    ? Severity.ACCEPTED
+                    : wouldFail
+                            ? Severity.ofFailedRun(branch.isHarsh(), isStrict)
+                            : occurrence.is(Kind.QUESTION) ? Severity.QUESTION : Severity.WARNING;
+            boolean isFurther = wouldFail && failure != null && !isAccepted;
+            Finding finding = add(occurrence, severity, branch, run, isFurther);
+            if (occurrence.passed() == null && !isFurther) {
+                failure = isAccepted ? failure : finding;
                 Acceptance.knobOf(run, finding.id).ifPresent(knobs.get(severity)::add);
             }
             occurrence.knob().ifPresent(knobs.get(severity)::add);
         }
-        return Optional.ofNullable(failure).filter(finding -> finding.severity == Severity.FAILURE);
+        return Optional.ofNullable(failure)
+                .filter(finding -> finding.severity == Severity.FAILURE && !finding.lacksOwnRun());
     }
 
-    private Finding add(Occurrence occurrence, Severity severity, Branch branch, RunResult run) {
+    /** Returns whether an occurrence was listed for an earlier run, or may be a consequence of this run's failure. */
+    private static boolean isOmitted(Occurrence occurrence, boolean hasFailure) {
+        return occurrence.is(Kind.KNOWN)
+                || (hasFailure
+                        ? occurrence.mayBeConsequence()
+                        : occurrence.is(Kind.FURTHER_FAILURE)
+                                && occurrence.warning().isEmpty());
+    }
+
+    private Finding add(Occurrence occurrence, Severity severity, Branch branch, RunResult run, boolean isFurther) {
         FindingId id = idOf(occurrence);
         Finding finding = all.get(id);
-        if (finding == null || severity.compareTo(finding.severity) < 0) {
-            finding = new Finding(id, severity, occurrence, branch, run);
+        if (finding == null
+                || severity.compareTo(finding.severity) < 0
+                || (severity == finding.severity && finding.lacksOwnRun() && !isFurther)) {
+            finding = new Finding(id, severity, occurrence, branch, run, isFurther);
             all.put(id, finding);
         }
-        if (severity == finding.severity) {
+        if (severity == finding.severity && isFurther == finding.lacksOwnRun()) {
             finding.add(occurrence, run);
         }
         return finding;

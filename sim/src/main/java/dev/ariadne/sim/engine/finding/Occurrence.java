@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One appearance of a finding in a run.
  *
- * @param passed the details of a warning or of a known finding that the run has continued past, or null for the run's own failure
+ * @param passed the details of a finding that the run has continued past, or null for the run's own failure
  * @param followsFault whether the run has stalls, or a planned fault before this occurrence
  */
 public record Occurrence(
@@ -70,7 +70,16 @@ public record Occurrence(
                 .toList();
     }
 
-    /** Returns the text that {@code Sim.warnings} has for this occurrence, if it is a warning of its run. */
+    public boolean is(PassedFinding.Kind kind) {
+        return passed != null && passed.kind() == kind;
+    }
+
+    /** Returns whether the run's failure may have caused this occurrence. */
+    boolean mayBeConsequence() {
+        return passed != null && !passed.isIndependent();
+    }
+
+    /** Returns the whole text of a warning, a question or a further failure of the run. */
     public Optional<String> warning() {
         return Optional.ofNullable(passed).map(PassedFinding::warning);
     }
@@ -78,14 +87,14 @@ public record Occurrence(
     /** Returns the knob that has let the run continue past this occurrence. */
     Optional<String> knob() {
         return Optional.ofNullable(passed)
-                .filter(each -> each.warning() == null)
+                .filter(each -> is(PassedFinding.Kind.KNOWN))
                 .map(PassedFinding::knob);
     }
 
-    /** Returns the knob of a warning that would have failed its strict run, if that run had no other failure. */
+    /** Returns the knob of an alarm that would have failed its run, if that run had no other failure. */
     Optional<String> knobOfStrictWarning() {
         return Optional.ofNullable(passed)
-                .filter(each -> each.warning() != null)
+                .filter(each -> is(PassedFinding.Kind.FURTHER_FAILURE))
                 .map(PassedFinding::knob);
     }
 
@@ -100,6 +109,10 @@ public record Occurrence(
         String message =
                 PACKAGE.matcher(String.join(" ", Abbreviation.of(detail))).replaceAll("");
         return warning()
+                .filter(any -> !is(PassedFinding.Kind.FURTHER_FAILURE))
+                .map(text -> is(PassedFinding.Kind.QUESTION)
+                        ? text.lines().findFirst().orElse("")
+                        : text)
                 .orElse(FailureKind.headline(failure) + ": " + message)
                 .replaceAll("[\\s\\v]+", " ")
                 .strip();

@@ -3,7 +3,6 @@ package dev.ariadne.sim.workload.checks;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
-import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Resources;
 import dev.ariadne.sim.machine.Services;
@@ -175,17 +174,19 @@ public final class Aftermath implements LoadCheck {
         }
     }
 
-    /** The program may limit a collection to a size that no outage of a test reaches, so a backlog is only a gap. */
+    /** The program may limit a collection to a size that no outage of a test reaches, so a backlog is only a question. */
     void listBacklogs() {
         backlogs()
                 .filter(history -> isSurplus(history.peak) && (isLarge(history.peak) || isSpared(history)))
-                .forEach(history -> Services.tolerate(
-                        history.machine,
-                        new Tolerated(
-                                isLarge(history.peak) ? Tolerated.Kind.BACKLOG : Tolerated.Kind.UNTESTED_LIMIT,
-                                history.peak.name(),
-                                history.peak.text() + " during the faults, but at most " + usualAmount(history.peak)
-                                        + " without them. Check that a long outage cannot fill the heap")));
+                .forEach(
+                        history -> harness.alarms()
+                                .report(
+                                        Observation.question(
+                                                GenericCheck.DOUBTFUL_GROWTH,
+                                                history.peak.name(),
+                                                history.peak.text() + " during the faults, but at most "
+                                                        + usualAmount(history.peak)
+                                                        + " without them.\nThat is harmless if the collection has a limit, and a bug if a long outage can fill the heap.")));
     }
 
     private boolean isLarge(Usage peak) {

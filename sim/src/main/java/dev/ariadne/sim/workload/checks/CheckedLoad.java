@@ -156,7 +156,7 @@ public final class CheckedLoad {
                             GenericCheck.WRONG_DATA,
                             new Alarm(difference.data().detail(), stackOf(difference.step()), null)
                                     .identifiedBy(difference.identity()),
-                            Observation.Certainty.CERTAIN));
+                            Observation.Certainty.INDEPENDENT));
         }
         result.doubts()
                 .forEach((step, doubt) -> harness.alarms()

@@ -1,9 +1,8 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultReach;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -134,13 +133,13 @@ final class ErrorRule implements LoadCheck {
 
     /** The clients may only write the variable, as in a list of results. The fault would then not explain the failure. */
     private void listFailureWithSharedVariable(Failure failure) {
-        Services.tolerate(
-                load.machine(),
-                new Tolerated(
-                        Tolerated.Kind.SHARED_VARIABLE,
+        harness.alarms()
+                .report(Observation.question(
+                        GenericCheck.DOUBTFUL_ERROR,
                         "shared variable of " + load.name(),
                         "A fault can explain the failure of " + failure.id()
-                                + " only through a variable that two clients share: " + failure.text()));
+                                + " only through a variable that two clients share: " + failure.text()
+                                + "\nThat is harmless if the clients read that variable, and a bug otherwise."));
     }
 
     private void unexplained(Failure failure, String reason) {

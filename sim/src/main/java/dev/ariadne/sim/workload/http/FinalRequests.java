@@ -2,7 +2,6 @@ package dev.ariadne.sim.workload.http;
 
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
-import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
@@ -100,7 +99,11 @@ final class FinalRequests {
                             Stacks.of(last),
                             last));
         } else {
-            Services.tolerate(load.machine(), new Tolerated(Tolerated.Kind.FINAL_CHECK_ERROR, "final check", detail));
+            harness.alarms()
+                    .report(Observation.question(
+                            GenericCheck.DOUBTFUL_ERROR,
+                            "final check of " + load.name(),
+                            detail + "\nThat is harmless if your clients retry such a request, and a bug otherwise."));
         }
     }
 
