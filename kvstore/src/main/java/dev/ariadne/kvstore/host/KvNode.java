@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,12 +161,6 @@ public final class KvNode implements Closeable {
     /** Returns the client address as an {@code http} or {@code https} URL. */
     public String url() {
         return (config.security().clients() == null ? "http://" : "https://") + clients();
-    }
-
-    /** See {@link NodeHost#isRestartUnsafe}. */
-    @Internal
-    public boolean isRestartUnsafe() {
-        return host.isRestartUnsafe();
     }
 
     /**

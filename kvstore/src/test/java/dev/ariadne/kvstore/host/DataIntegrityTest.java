@@ -7,7 +7,6 @@ import com.google.gson.JsonParser;
 import dev.ariadne.kvstore.server.ServerConfig;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.node.RaftNodeConfig;
-import dev.ariadne.raft.wiring.UnsafeRestartException;
 import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +30,6 @@ class DataIntegrityTest extends KvNodeFixture {
         diverge(3);
 
         eventually("node 3 fails", () -> events.get(3).failure.contains("differs from the majority: the nodes [1, 2]"));
-        assertThat(nodes.get(3).isRestartUnsafe()).isTrue();
         assertThat(ask(3, "GET", "/ready", "")).startsWith("503 ");
         assertThat(ask(1, "GET", "/v1/status", "")).contains("\"differingMembers\":[3]");
         nodes.remove(3).close();
@@ -62,11 +60,10 @@ class DataIntegrityTest extends KvNodeFixture {
 
         eventually("node 1 fails", () -> events.get(1).failure.contains("deleted or moved while the node was running"));
         assertThat(ask(1, "GET", "/ready", "")).startsWith("503 ");
-        assertThat(nodes.get(1).isRestartUnsafe()).isTrue();
     }
 
     @Test
-    void write_that_fails_before_the_loss_is_confirmed_also_forbids_a_restart() throws Exception {
+    void write_that_fails_before_the_loss_is_confirmed_also_reports_the_loss() throws Exception {
         cluster = cluster.subList(0, 1);
         raft = raft.withSnapshots(1, Long.MAX_VALUE, 0);
         start(1);
@@ -77,7 +74,6 @@ class DataIntegrityTest extends KvNodeFixture {
 
         eventually("node 1 fails", () -> events.get(1).failure.contains("If the original still exists, move it back"));
         assertThat(events.get(1).failure).startsWith("storage of");
-        assertThat(nodes.get(1).isRestartUnsafe()).isTrue();
     }
 
     @Test
@@ -96,7 +92,7 @@ class DataIntegrityTest extends KvNodeFixture {
     }
 
     @Test
-    void rejected_start_with_a_lost_directory_must_not_be_repeated() throws Exception {
+    void start_with_a_lost_directory_says_how_to_continue() throws Exception {
         startThree();
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         Thread.sleep(2_000); // the members commit their incarnations
@@ -104,13 +100,13 @@ class DataIntegrityTest extends KvNodeFixture {
 
         for (KvNodeConfig config : List.of(config(3, cluster), joining(3, cluster.get(2), cluster))) {
             assertThatThrownBy(() -> start(config))
-                    .isInstanceOf(UnsafeRestartException.class)
+                    .isInstanceOf(IOException.class)
                     .hasMessageContaining("mount it or move it back");
         }
     }
 
     @Test
-    void rejected_start_with_the_directory_of_another_cluster_must_not_be_repeated() throws Exception {
+    void joining_node_rejects_the_directory_of_another_cluster() throws Exception {
         List<Address> members = cluster.subList(0, 2);
         start(config(1, cluster.subList(2, 3)));
         nodes.remove(1).close();
@@ -121,9 +117,8 @@ class DataIntegrityTest extends KvNodeFixture {
         stopAndWipe(1);
         Files.move(foreign, data(1));
 
-        // The same start would succeed while node 2 is down.
         assertThatThrownBy(() -> start(joining(1, members.get(0), members)))
-                .isInstanceOf(UnsafeRestartException.class)
+                .isInstanceOf(IOException.class)
                 .hasMessageContaining("a cluster with different addresses");
     }
 

@@ -135,11 +135,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
             Runtime.getRuntime().addShutdownHook(new Thread(this::closeBeforeExit, "close-replica-" + config.id()));
         }
         if (exitsOnStop) {
-            int unsafeRestartStatus = settings.unsafeRestartStatus;
-            var unused = stopped().whenComplete((none, cause) -> {
-                int failureStatus = host.isRestartUnsafe() ? unsafeRestartStatus : 1;
-                sink.afterPendingLines(() -> System.exit(cause == null ? 0 : failureStatus));
-            });
+            var unused = stopped()
+                    .whenComplete((none, cause) -> sink.afterPendingLines(() -> System.exit(cause == null ? 0 : 1)));
         }
     }
 
@@ -485,7 +482,6 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         private @Nullable FailureListener failures;
         private boolean closesOnExit;
         private boolean exitsOnStop;
-        private int unsafeRestartStatus = 1;
         private Consumer<LeaderChange> leaderChanges = change -> {};
 
         private Builder(S state, Path directory, int id, List<String> members) {
@@ -565,21 +561,11 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
         /**
          * Exits the JVM when the replica has {@linkplain Replica#stopped stopped}, with status 1 after a failure and 0
-         * otherwise. A supervisor can then restart a failed node. Use {@link #join} once the cluster exists, so that a
-         * restart without the directory cannot create an empty cluster.
+         * otherwise. A failure can mean that the node's data is lost or wrong. If a supervisor restarts a failed node, use
+         * {@link #join} once the cluster exists, so that a restart without the directory cannot create an empty cluster.
          */
         public Builder<S, R> exitOnStop() {
-            return exitOnStop(1);
-        }
-
-        /**
-         * Like {@link #exitOnStop()}, but with the given status if the running node finds that its data is lost, outdated
-         * or wrong. Configure the supervisor not to restart the node after that status.
-         */
-        public Builder<S, R> exitOnStop(int status) {
-            checkArgument(status >= 1 && status <= 255, "the exit status must be between 1 and 255, not %s", status);
             exitsOnStop = true;
-            unsafeRestartStatus = status;
             return this;
         }
 

@@ -64,7 +64,7 @@ final class ClusterJoin {
             Identity there = answer.getValue().from();
             Contact known = answer.getValue().membership().addresses().get(config.nodeId());
             if (there.clusterId() != config.firstClusterId()) {
-                throw new UnsafeRestartException(
+                throw new IOException(
                         "node " + there.nodeId() + " at " + answer.getKey() + " belongs to a cluster that was "
                                 + (isRestored(answer.getValue())
                                         ? "restored from a backup. "
@@ -72,7 +72,7 @@ final class ClusterJoin {
                                 + howToEnter(discovery.of(there.clusterId()), known));
             }
             if (known == null || known.incarnation() != 0) {
-                throw new UnsafeRestartException(config.data() + " is empty, but node " + config.id()
+                throw new IOException(config.data() + " is empty, but node " + config.id()
                         + (known == null ? " was removed from" : " has been part of") + " the cluster. " + again()
                         + ". Node " + there.nodeId() + " of that cluster is running at " + answer.getKey());
             }
@@ -117,7 +117,7 @@ final class ClusterJoin {
         Address member =
                 config.others().isEmpty() ? transport.awaitCaller(config.nodeId(), RivalCluster.LISTENING_TIME) : null;
         if (member != null) {
-            throw new UnsafeRestartException(config.data() + " is empty, but node " + config.id()
+            throw new IOException(config.data() + " is empty, but node " + config.id()
                     + " is a member of the cluster of the node at " + member + ". " + again());
         }
     }
@@ -206,7 +206,7 @@ final class ClusterJoin {
                     + config.listen());
         }
         if (contact.incarnation() != 0 && contact.incarnation() != self.incarnation()) {
-            throw new UnsafeRestartException("node " + config.id() + " previously joined with a different disk than "
+            throw new IOException("node " + config.id() + " previously joined with a different disk than "
                     + config.data() + ". " + again());
         }
         return contact;

@@ -96,7 +96,7 @@ final class NodeDisk implements Closeable {
             return;
         }
         if (!known.isEmpty()) {
-            throw new UnsafeRestartException(
+            throw new IOException(
                     disk + " belongs to a node that has lost its log: only its list of peers remains. "
                             + "If the original files still exist, move them back. Otherwise, replace the node. "
                             + config.remedies().outdatedDisk());
@@ -162,22 +162,17 @@ final class NodeDisk implements Closeable {
         String mismatch = disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
                 + config.cluster() + ": " + known + ". ";
         if (newest == null) {
-            throw foreign(mismatch + config.remedies().foreignDisk());
+            throw new IOException(mismatch + config.remedies().foreignDisk());
         }
         Contact own = newest.membership().addresses().get(self.nodeId());
         if (own == null || (own.incarnation() != 0 && own.incarnation() != self.incarnation())) {
-            throw foreign(mismatch + "That cluster is running, but this directory is no longer a member's. To rejoin,"
+            throw new IOException(mismatch + "That cluster is running, but this directory is no longer a member's. To rejoin,"
                     + " add a node with an unused ID, and start it with an empty directory and "
                     + config.remedies().joinOption());
         } else if (!config.isAt(own.address())) {
-            throw foreign(mismatch + "That cluster is running, and expects the node at " + own.address()
+            throw new IOException(mismatch + "That cluster is running, and expects the node at " + own.address()
                     + ". If this is the right directory, " + config.remedies().changedAddress());
         }
-    }
-
-    /** A joining node detects a foreign directory only while a member responds, so a repeated start could accept it. */
-    private IOException foreign(String message) {
-        return config.joins() ? new UnsafeRestartException(message) : new IOException(message);
     }
 
     /** Returns the reason why the node must stop if its files have vanished, and otherwise null. The call may block. */
@@ -212,7 +207,7 @@ final class NodeDisk implements Closeable {
         long committed = CommittedMark.read(config.data(), node.identity());
         long last = node.status().last().index();
         if (last < committed) {
-            throw new UnsafeRestartException(
+            throw new IOException(
                     disk + " lacks the last records of its log: it ends at entry " + last + ", but entry " + committed
                             + " was already committed. " + config.remedies().outdatedDisk());
         }
@@ -253,7 +248,7 @@ final class NodeDisk implements Closeable {
             }
         }
         if (!isLiving && !others.isEmpty()) {
-            throw new UnsafeRestartException(disk
+            throw new IOException(disk
                     + " belongs to an earlier cluster with the same addresses: its log records a different disk for "
                     + String.join(" and ", others) + ". Move the directory away, and start node "
                     + config.id()
@@ -263,7 +258,7 @@ final class NodeDisk implements Closeable {
 
     private void requireKept(RaftNode node, NodeId other, @Nullable Promised promised) throws IOException {
         if (promised != null && !node.keeps(promised)) {
-            throw new UnsafeRestartException("the disk of node " + config.id() + " went back in time: " + disk
+            throw new IOException("the disk of node " + config.id() + " went back in time: " + disk
                     + " ends at entry "
                     + node.status().last().index() + " of term " + node.term() + ", but node " + other
                     + " recorded that it had acknowledged entry " + promised.index() + " in term " + promised.term()

@@ -97,7 +97,7 @@ public final class NodeHost implements Closeable {
 
     private volatile int format;
     private boolean hasDigests;
-    private volatile boolean isRestartUnsafe;
+    private volatile boolean hasLostFiles;
 
     /**
      * Binds the address for other nodes.
@@ -279,52 +279,32 @@ public final class NodeHost implements Closeable {
         } catch (IOException e) {
             warnings.accept("cannot mark the data as wrong, so do not restart this node: " + FileErrors.line(e));
         }
-        stopForOperator(reason);
+        loop.fail(reason, null);
     }
 
     private void checkFiles() {
         String loss = storage().disk().findLoss(members.size() == 1);
         if (loss != null) {
-            stopForOperator(loss);
+            hasLostFiles = true;
+            loop.fail(loss, null);
         }
-    }
-
-    private void stopForOperator(String reason) {
-        isRestartUnsafe = true;
-        loop.fail(reason, null);
     }
 
     /**
      * Completes the reason why the loop has failed. A write can fail before the periodic check has confirmed that the
-     * files are gone, and must not look like a transient error in that case.
+     * files are gone, and the operator must then still learn that a restart without them is unsafe.
      */
     private String diagnose(String reason) {
-        if (isRestartUnsafe || storage().node().isRolledBack()) {
-            isRestartUnsafe = true;
+        if (hasLostFiles) {
             return reason;
         }
-        AtomicReference<@Nullable String> found = new AtomicReference<>();
+        AtomicReference<@Nullable String> loss = new AtomicReference<>();
         try {
-            runInTime(() -> found.set(storage().disk().findLoss(members.size() == 1)));
+            runInTime(() -> loss.set(storage().disk().findLoss(members.size() == 1)));
         } catch (IOException hung) {
             return reason;
         }
-        String loss = found.get();
-        if (loss == null) {
-            return reason;
-        }
-        isRestartUnsafe = true;
-        return reason + "; " + loss;
-    }
-
-    /**
-     * Returns whether the node has failed because its data is lost, outdated or wrong, so that a supervisor must not
-     * restart it. The result is valid once the failure listener has been called. Thread-safe.
-     *
-     * @see UnsafeRestartException
-     */
-    public boolean isRestartUnsafe() {
-        return isRestartUnsafe;
+        return loss.get() == null ? reason : reason + "; " + loss.get();
     }
 
     /** Performs the periodic work that may block, and returns the node's view of the cluster. The monitor calls this. */
@@ -567,7 +547,7 @@ public final class NodeHost implements Closeable {
                     ? null
                     : new RivalCluster(config, node.identity()).check(peer, address, ours.addresses());
             if (reason != null) {
-                stopForOperator(reason);
+                loop.fail(reason, null);
             }
             return reason;
         }

@@ -28,7 +28,7 @@ enum StopMarker {
             Path file = directory.resolve(marker.fileName);
             if (Files.exists(file)) {
                 String reason = new String(Files.readAllBytes(file), UTF_8).strip();
-                throw new UnsafeRestartException(directory + " must not be used, because " + file + " reports: "
+                throw new IOException(directory + " must not be used, because " + file + " reports: "
                         + (reason.isEmpty() ? "its data is wrong, so replace the node" : reason));
             }
         }

@@ -146,7 +146,6 @@ class RaftNodeFailureTest {
         one.node.receive(one.now, new Heartbeat(TWO, ONE, 2, 99, 0, 0));
         assertThat(one.node.failure())
                 .startsWith("its disk went back in time: the leader, node 2, has an acknowledgement of entry 99");
-        assertThat(one.node.isRolledBack()).isTrue();
     }
 
     @Test

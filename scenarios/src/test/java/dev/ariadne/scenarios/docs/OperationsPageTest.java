@@ -71,7 +71,7 @@ class OperationsPageTest {
 
     @Test
     void unit_and_settings_cannot_replace_a_store_with_an_empty_one() {
-        assertThat(find("RestartPreventExitStatus=(.*)").split(" ", -1)).contains("65");
+        assertThat(find("RestartPreventExitStatus=(.*)").split(" ", -1)).contains("1");
         assertThat(find("    # /etc/ariadne/node.conf\\n((?:    .*\\n)+)")).contains("join = true");
     }
 

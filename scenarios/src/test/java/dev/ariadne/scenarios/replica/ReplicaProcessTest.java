@@ -48,24 +48,24 @@ class ReplicaProcessTest {
     }
 
     @SimTest(seeds = 1)
-    void lost_directory_ends_the_process_with_the_chosen_status(Sim sim) {
+    void lost_directory_ends_the_process_with_status_1(Sim sim) {
         Machine machine = sim.server("n1", () -> {
             Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
                     .logger(new RecordingLogger())
-                    .exitOnStop(65)
+                    .exitOnStop()
                     .start();
             Files.move(Path.of("/data"), Path.of("/renamed"));
             Thread.sleep(60_000);
         });
         sim.await("the exit", ofSeconds(10), () -> machine.exitStatus().isPresent());
-        assertThat(machine.exitStatus()).hasValue(65);
+        assertThat(machine.exitStatus()).hasValue(1);
     }
 
     @SimTest(seeds = 3)
     void main_thread_that_ends_with_the_replica_does_not_replace_the_exit_status(Sim sim) {
         Machine machine = sim.server("n1", WaitingServer.class);
         sim.await("the exit", ofSeconds(10), () -> machine.exitStatus().isPresent());
-        assertThat(machine.exitStatus()).hasValue(65);
+        assertThat(machine.exitStatus()).hasValue(1);
     }
 
     /** A server that has no threads of its own, and loses its directory. */
@@ -73,7 +73,7 @@ class ReplicaProcessTest {
         public static void main(String[] args) throws IOException {
             var node = Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
                     .logger(new RecordingLogger())
-                    .exitOnStop(65)
+                    .exitOnStop()
                     .start();
             Files.move(Path.of("/data"), Path.of("/renamed"));
             node.stopped().exceptionally(failure -> null).join();

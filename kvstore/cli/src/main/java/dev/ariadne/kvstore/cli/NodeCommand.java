@@ -8,7 +8,6 @@ import dev.ariadne.kvstore.server.ServerConfig;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.raft.wiring.UnsafeRestartException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -48,12 +47,9 @@ import picocli.CommandLine.Option;
             "  curl -L http://127.0.0.1:9121/my-key -XPUT -d foo",
             "  curl -L http://127.0.0.1:9121/my-key",
             "",
-            "Exit codes: 0 stopped, 1 failed or could not start, 2 usage error, 65 the data is lost, outdated or wrong. Do not restart the node automatically after code 65."
+            "Exit codes: 0 stopped, 1 failed or could not start, 2 usage error."
         })
 public class NodeCommand extends BaseCommand implements Callable<Integer> {
-    /** The code EX_DATAERR of sysexits.h. A small number would collide with the JVM's own codes. */
-    private static final int RESTART_UNSAFE = 65;
-
     @Option(
             names = {"--cluster", "-cluster"},
             defaultValue = "http://127.0.0.1:9021",
@@ -221,27 +217,16 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
             Settings.print(spec).forEach(out()::println);
             return CommandLine.ExitCode.OK;
         }
-        return run(config);
-    }
-
-    private int run(KvNodeConfig config) {
-        // An error while the node is closed must not replace the exit code that keeps a supervisor from restarting it.
-        int failureCode = CommandLine.ExitCode.SOFTWARE;
         try (KvNode node = KvNode.start(
                 config, new Events(), clock == null ? System::nanoTime : AdjustableClock.controlledBy(clock))) {
             stopOnRequest(node);
             announce(config, node);
             String failure = end.join();
-            if (node.isRestartUnsafe()) {
-                failureCode = RESTART_UNSAFE;
-            }
-            return failure == null ? CommandLine.ExitCode.OK : complain(failure, failureCode);
+            return failure == null ? CommandLine.ExitCode.OK : complain(failure, CommandLine.ExitCode.SOFTWARE);
         } catch (IllegalArgumentException e) {
             return complain(String.valueOf(e.getMessage()), CommandLine.ExitCode.USAGE);
-        } catch (UnsafeRestartException e) {
-            return complain(FileErrors.line(e), RESTART_UNSAFE);
         } catch (IOException e) {
-            return complain(FileErrors.line(e), failureCode);
+            return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         }
     }
 

@@ -22,7 +22,6 @@ import picocli.CommandLine;
 class NodeCommandTest {
     private static final int CANNOT_RUN = 1;
     private static final int USAGE = 2;
-    private static final int RESTART_UNSAFE = 65;
 
     @TempDir
     Path temporary;
@@ -59,10 +58,10 @@ class NodeCommandTest {
     }
 
     @Test
-    void diverged_directory_has_an_exit_code_that_forbids_a_restart() throws Exception {
+    void diverged_directory_is_rejected_with_exit_code_1() throws Exception {
         Files.createFile(temporary.resolve("wal-0000000000000001"));
         Files.createFile(temporary.resolve(".diverged"));
-        complains(RESTART_UNSAFE, temporary + " must not be used", "--data", temporary.toString());
+        complains(CANNOT_RUN, temporary + " must not be used", "--data", temporary.toString());
     }
 
     @Test
