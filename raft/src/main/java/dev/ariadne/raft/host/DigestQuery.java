@@ -6,10 +6,14 @@ import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.codec.RecordCodec;
 import dev.ariadne.raft.storage.Identity;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.SocketException;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import javax.net.ssl.SSLException;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
@@ -48,14 +52,20 @@ public final class DigestQuery {
     private DigestQuery() {}
 
     /**
-     * Sends this node's digests to the node at an address, and returns that node's digests.
+     * Sends this node's digests to the node at an address, and returns that node's digests. Returns nothing if the node
+     * responds to the roster request, but has no digests.
      *
-     * @throws IOException if there is no valid response
+     * @throws IOException if the node is unreachable or too busy to respond, or if its response is invalid
      */
-    public static Digests ask(Address address, Wire wire, int millisMax, Digests own) throws IOException {
+    public static Optional<Digests> ask(Address address, Wire wire, int millisMax, Digests own) throws IOException {
         return Roster.ask(address, wire, millisMax, (roster, talk) -> {
-            talk.getOutputStream().write(encode(new ByteWriter().int32(OPENING), own));
-            return read(new DataInputStream(talk.getInputStream()));
+            try {
+                talk.getOutputStream().write(encode(new ByteWriter().int32(OPENING), own));
+                return Optional.of(read(new DataInputStream(talk.getInputStream())));
+            } catch (EOFException | SocketException | SSLException closed) {
+                // An older version does not read the whole query, so it may reset the connection.
+                return Optional.empty();
+            }
         });
     }
 

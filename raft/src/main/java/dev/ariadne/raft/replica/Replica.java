@@ -300,7 +300,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
      * Returns a future that completes when this node has applied every command that completed before this call. It
      * fails if the disk is full or hung, if the node is a leader that cannot commit, or if it does not catch up within
      * the timeout. After each start, a node with a {@linkplain Builder#digest digest} first compares it with the other
-     * members, and the future fails while a member differs and none agrees. In a rolling restart, repeat this call until it succeeds before you stop the next node.
+     * members, and the future fails while a member differs and none agrees. It also fails whenever a majority of the voters
+     * agrees on another digest. In a rolling restart, repeat this call until it succeeds before you stop the next node.
      */
     public CompletableFuture<@Nullable Void> ready() {
         return service.ready();
@@ -544,7 +545,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
         /**
          * Makes the members compare a digest of their states. A replica fails if a majority has independently computed
-         * another digest, and it does not start again with its directory. The function runs after each entry, so it should return a value that the state machine maintains.
+         * another digest, and it does not start again with its directory. The function runs after each entry, so it should
+         * return a value that the state machine maintains.
          * Equal states must have equal digests on all members, even after a snapshot has been restored.
          */
         public Builder<S, R> digest(ToLongFunction<? super S> function) {

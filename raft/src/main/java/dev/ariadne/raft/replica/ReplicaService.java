@@ -172,10 +172,10 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
         } else if (node.isCommitStalled()) {
             request.reject(Reason.BUSY, NodeLog.COMMIT_STALLED, node.leader());
-        } else if (check == DigestCheck.FAILED) {
-            request.reject(Reason.BUSY, check.description(), node.leader());
         } else if (check == DigestCheck.PENDING) {
             return !request.isPending();
+        } else if (check != DigestCheck.PASSED) {
+            request.reject(Reason.BUSY, check.description(), node.leader());
         } else {
             reads.<@Nullable Void>add(request, () -> {
                 publisher.publish(); // otherwise the status of a ready node could still show a lag

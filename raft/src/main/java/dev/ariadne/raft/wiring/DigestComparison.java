@@ -4,21 +4,17 @@ import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.DigestQuery.Digests;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
-import dev.ariadne.raft.membership.JointConfig;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.membership.VoteResult;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only digests at equal indexes are compared, so a lag causes no alarm. A peer counts only if the membership has its
  * incarnation, because a node of another cluster can have the same cluster ID and address. Its digest is a vote only if
- * {@link PeerLineage} shows that it is independent. Thread-safe.
+ * {@link PeerLineage} shows that it is independent. A majority without enough of those votes does not stop this node,
+ * but keeps it from reporting ready. Thread-safe.
  */
 final class DigestComparison {
     /** This node's digests and membership at one moment. */
@@ -43,7 +40,7 @@ final class DigestComparison {
 
     /** Performs a {@link dev.ariadne.raft.host.DigestQuery}. */
     interface Exchange {
-        Digests with(Address peer, Digests own) throws IOException;
+        Optional<Digests> with(Address peer, Digests own) throws IOException;
     }
 
     /**
@@ -63,8 +60,13 @@ final class DigestComparison {
     /** The applied index when this node caught up. An agreement counts only if both nodes had reached it. */
     private long caughtUpIndex = Long.MAX_VALUE;
 
-    /** The member to query first, so that an unreachable member does not delay the {@link #check}. */
+    /** The member to query first. Its agreement passes the {@link #check} at once, so that an unreachable member causes no delay. */
     private @Nullable NodeId responsive;
+
+    /** The latest majority of the voters that agreed on another digest, whether or not they computed it independently. */
+    private List<Identity> opponents = List.of();
+
+    private volatile boolean isOutvoted;
 
     DigestComparison(Exchange exchange, Consumer<String> warnings) {
         this.exchange = exchange;
@@ -77,7 +79,7 @@ final class DigestComparison {
     }
 
     DigestCheck check() {
-        return check;
+        return isOutvoted ? DigestCheck.OUTVOTED : check;
     }
 
     /** Begins the {@link #check}. Before the node has caught up, its state may be too small to show a difference. */
@@ -106,40 +108,33 @@ final class DigestComparison {
     String compareWithAll(Sample own) {
         List<Digests> different = new ArrayList<>();
         List<Digests> others = new ArrayList<>();
-        Map<NodeId, Boolean> unreachable = new TreeMap<>();
+        Map<NodeId, Boolean> silent = new TreeMap<>();
         for (Map.Entry<NodeId, Address> member : unconfirmed(own)) {
             try {
-                Digests other = exchange.with(member.getValue(), own.digests());
-                (compare(own, other) ? different : others).add(other);
-            } catch (IOException e) {
-                // The member is unreachable, has no digests or runs an older version. The next call queries it again.
-                if (isUnreachable(e.getCause())) {
-                    unreachable.put(member.getKey(), false);
-                }
+                exchange.with(member.getValue(), own.digests())
+                        .ifPresent(other -> (compare(own, other) ? different : others).add(other));
+            } catch (IOException noResponse) {
+                silent.put(member.getKey(), false); // the next call queries the member again
             }
         }
-        finishCheck(own, others, own.membership().configuration().quorum().vote(unreachable) != VoteResult.LOST);
-        return findMajority(own, different);
-    }
-
-    /** Distinguishes an unreachable member from a member that closes the connection because it has no digests. */
-    private static boolean isUnreachable(@Nullable Throwable cause) {
-        return cause instanceof SocketTimeoutException
-                || cause instanceof ConnectException
-                || cause instanceof NoRouteToHostException
-                || cause instanceof UnknownHostException;
+        String reason = findMajority(own, different);
+        finishCheck(own, others, own.membership().configuration().quorum().vote(silent) != VoteResult.LOST);
+        return reason;
     }
 
     /**
-     * Decides the check if no member has confirmed this node's data.
+     * Decides the check after all members have been queried.
      *
      * @param others the responses that showed no difference
-     * @param hasQuorum false if the unreachable members leave no quorum, so that their silence shows nothing
+     * @param hasQuorum false if the members that have responded are not a quorum
      */
     private synchronized void finishCheck(Sample own, List<Digests> others, boolean hasQuorum) {
         // A member that is ahead has not confirmed the data only because it had no index in common with this node.
         boolean mustRetry =
                 others.stream().anyMatch(other -> own.isMember(other.from()) && other.applied() >= caughtUpIndex);
+        if (results.values().stream().anyMatch(this::confirms)) {
+            check = DigestCheck.PASSED;
+        }
         if (check == DigestCheck.PASSED || mustRetry || own.digests().applied() < caughtUpIndex) {
             return;
         }
@@ -148,6 +143,14 @@ final class DigestComparison {
         } else if (hasQuorum) {
             check = DigestCheck.PASSED;
         }
+    }
+
+    private static boolean differs(@Nullable Result result) {
+        return result != null && result.differs();
+    }
+
+    private boolean confirms(Result result) {
+        return !result.differs() && result.applied() >= caughtUpIndex;
     }
 
     private synchronized List<Map.Entry<NodeId, Address>> unconfirmed(Sample own) {
@@ -178,8 +181,7 @@ final class DigestComparison {
         long index = common.lastKey();
         boolean differs = !Objects.equals(common.get(index), other.byIndex().get(index));
         Result previous = results.get(other.from());
-        boolean differed = previous != null && previous.differs();
-        if (differs && !differed) {
+        if (differs && !differs(previous)) {
             warnings.accept("the data of node " + other.from().nodeId() + " differs from this node's at entry " + index
                     + "; compare their settings and versions, and replace the node that has the wrong data");
         }
@@ -197,11 +199,15 @@ final class DigestComparison {
         return lineages.getOrDefault(peer, PeerLineage.UNKNOWN);
     }
 
-    /** Forgets the former members, updates the list of differing members, and passes the check if a member agrees. */
+    /** Forgets the former members, and updates the results that other threads read. */
     private void publish(Sample own) {
         results.keySet().removeIf(peer -> !own.isMember(peer));
         lineages.keySet().retainAll(results.keySet());
-        if (results.values().stream().anyMatch(result -> !result.differs() && result.applied() >= caughtUpIndex)) {
+        opponents =
+                opponents.stream().filter(peer -> differs(results.get(peer))).toList();
+        isOutvoted = isMajority(own, opponents);
+        if (results.entrySet().stream()
+                .anyMatch(result -> result.getKey().nodeId().equals(responsive) && confirms(result.getValue()))) {
             check = DigestCheck.PASSED;
         }
         differing = results.entrySet().stream()
@@ -212,11 +218,10 @@ final class DigestComparison {
     }
 
     /**
-     * Describes a majority of the voters that has independently computed another digest, or returns null. A single node
-     * never suffices.
+     * Describes a majority of the voters that has independently computed another digest, or returns null. This
+     * method also records the {@link #opponents}.
      */
     private synchronized @Nullable String findMajority(Sample own, List<Digests> others) {
-        JointConfig quorum = own.membership().configuration().quorum();
         for (Map.Entry<Long, Long> at : own.digests().byIndex().entrySet()) {
             Map<Long, List<Identity>> peersByDigest = new TreeMap<>();
             for (Digests other : others) {
@@ -228,10 +233,15 @@ final class DigestComparison {
                 }
             }
             for (List<Identity> peers : peersByDigest.values()) {
-                Map<NodeId, Boolean> votes = independentVotes(peers);
-                if (votes.size() > 1 && quorum.vote(votes) == VoteResult.WON) {
+                if (isMajority(own, peers)) {
+                    opponents = peers;
+                    publish(own);
+                }
+                List<Identity> independent = independentAmong(peers);
+                if (isMajority(own, independent)) {
                     return "the data of node " + own.digests().from().nodeId()
-                            + " differs from the majority: the nodes " + votes.keySet()
+                            + " differs from the majority: the nodes "
+                            + votesOf(independent).keySet()
                             + " agree on another digest at entry " + at.getKey();
                 }
             }
@@ -239,14 +249,22 @@ final class DigestComparison {
         return null;
     }
 
-    private Map<NodeId, Boolean> independentVotes(List<Identity> peers) {
+    private List<Identity> independentAmong(List<Identity> peers) {
         List<PeerLineage> group = peers.stream().map(this::lineageOf).toList();
+        return peers.stream()
+                .filter(peer -> lineages.containsKey(peer) && lineageOf(peer).isIndependentIn(group))
+                .toList();
+    }
+
+    /** Returns whether the peers include a majority of the voters. A single node never suffices. */
+    private static boolean isMajority(Sample own, List<Identity> peers) {
+        Map<NodeId, Boolean> votes = votesOf(peers);
+        return votes.size() > 1 && own.membership().configuration().quorum().vote(votes) == VoteResult.WON;
+    }
+
+    private static Map<NodeId, Boolean> votesOf(List<Identity> peers) {
         Map<NodeId, Boolean> votes = new TreeMap<>();
-        for (Identity peer : peers) {
-            if (lineages.containsKey(peer) && lineageOf(peer).isIndependentIn(group)) {
-                votes.put(peer.nodeId(), true);
-            }
-        }
+        peers.forEach(peer -> votes.put(peer.nodeId(), true));
         return votes;
     }
 }

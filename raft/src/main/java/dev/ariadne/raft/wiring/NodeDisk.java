@@ -96,10 +96,9 @@ final class NodeDisk implements Closeable {
             return;
         }
         if (!known.isEmpty()) {
-            throw new IOException(
-                    disk + " belongs to a node that has lost its log: only its list of peers remains. "
-                            + "If the original files still exist, move them back. Otherwise, replace the node. "
-                            + config.remedies().outdatedDisk());
+            throw new IOException(disk + " belongs to a node that has lost its log: only its list of peers remains. "
+                    + "If the original files still exist, move them back. Otherwise, replace the node. "
+                    + config.remedies().outdatedDisk());
         }
         Identity self = new ClusterJoin(config).identity(transport);
         StopMarker.deleteAll(config.data());
@@ -166,9 +165,10 @@ final class NodeDisk implements Closeable {
         }
         Contact own = newest.membership().addresses().get(self.nodeId());
         if (own == null || (own.incarnation() != 0 && own.incarnation() != self.incarnation())) {
-            throw new IOException(mismatch + "That cluster is running, but this directory is no longer a member's. To rejoin,"
-                    + " add a node with an unused ID, and start it with an empty directory and "
-                    + config.remedies().joinOption());
+            throw new IOException(
+                    mismatch + "That cluster is running, but this directory is no longer a member's. To rejoin,"
+                            + " add a node with an unused ID, and start it with an empty directory and "
+                            + config.remedies().joinOption());
         } else if (!config.isAt(own.address())) {
             throw new IOException(mismatch + "That cluster is running, and expects the node at " + own.address()
                     + ". If this is the right directory, " + config.remedies().changedAddress());
@@ -207,9 +207,8 @@ final class NodeDisk implements Closeable {
         long committed = CommittedMark.read(config.data(), node.identity());
         long last = node.status().last().index();
         if (last < committed) {
-            throw new IOException(
-                    disk + " lacks the last records of its log: it ends at entry " + last + ", but entry " + committed
-                            + " was already committed. " + config.remedies().outdatedDisk());
+            throw new IOException(disk + " lacks the last records of its log: it ends at entry " + last + ", but entry "
+                    + committed + " was already committed. " + config.remedies().outdatedDisk());
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
  * includes a snapshot from the peer's own disk, because the disk does not record where a state came from.
  *
  * <p>This knowledge is kept in memory, but on both nodes, so it survives the restart of either. If it is lost, the
- * peer has no vote, and the difference is only reported.
+ * peer has no vote, and the difference stops no node.
  *
  * @param origin an index after which the peer has applied every entry itself
  * @param applied the highest index that the peer is known to have applied

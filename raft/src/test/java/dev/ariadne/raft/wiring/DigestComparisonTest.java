@@ -12,6 +12,7 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.DigestComparison.Sample;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Node 1 compares itself with its peers. A letter stands for a node's data, and a dash for an unreachable node. */
+/** Node 1 compares itself with its peers. A letter stands for a node's data, and a dash for a node without digests. */
 class DigestComparisonTest {
     private final List<String> warnings = new ArrayList<>();
     private final Map<Integer, Digests> peers = new TreeMap<>();
@@ -33,7 +34,7 @@ class DigestComparisonTest {
     private final DigestComparison comparison = new DigestComparison(
             (peer, own) -> {
                 queries++;
-                return Optional.ofNullable(peers.get(peer.port())).orElseThrow(IOException::new);
+                return Optional.ofNullable(peers.get(peer.port()));
             },
             warnings::add);
 
@@ -168,6 +169,49 @@ class DigestComparisonTest {
         comparison.caughtUp(1_000, null);
         comparison.compareWithAll(own);
         assertThat(comparison.check()).isEqualTo(expected);
+    }
+
+    @Test
+    void ready_node_is_not_ready_while_a_majority_without_independent_votes_differs() {
+        comparison.caughtUp(800, NodeId.of(2));
+        comparison.compare(sample(3, "123"), digests(2, 'a', 900));
+        assertThat(comparison.check()).isEqualTo(DigestCheck.PASSED);
+
+        peers.put(2, diverged(2, 950, 0));
+        peers.put(3, diverged(3, 950, 0));
+        assertThat(comparison.compareWithAll(sample(3, "123"))).isNull();
+        assertThat(comparison.check()).isEqualTo(DigestCheck.OUTVOTED);
+
+        peers.remove(3);
+        comparison.compareWithAll(sample(3, "123"));
+        assertThat(comparison.check()).as("node 3 has sent no digests").isEqualTo(DigestCheck.OUTVOTED);
+
+        comparison.compareWithAll(sample(2, "12"));
+        assertThat(comparison.check()).as("node 3 was removed").isEqualTo(DigestCheck.PASSED);
+    }
+
+    @Test
+    void agreement_of_another_wrong_node_does_not_pass_the_check_before_the_voters_have_responded() {
+        comparison.caughtUp(1_000, NodeId.of(2));
+        comparison.respond(sample(4, "23"), digests(4, 'a', 1_000));
+        assertThat(comparison.check()).isEqualTo(DigestCheck.PENDING);
+
+        peers.put(2, diverged(2, 950, 0));
+        peers.put(3, diverged(3, 950, 0));
+        assertThat(comparison.compareWithAll(sample(4, "23"))).isNull();
+        assertThat(comparison.check()).isEqualTo(DigestCheck.OUTVOTED);
+    }
+
+    @Test
+    void member_that_is_too_busy_to_respond_does_not_count_as_a_member_without_digests() {
+        DigestComparison busy = new DigestComparison(
+                (peer, own) -> {
+                    throw new IOException(peer.port() == 2 ? new EOFException() : new ConnectException());
+                },
+                warnings::add);
+        busy.caughtUp(1_000, NodeId.of(2));
+        busy.compareWithAll(sample(3, "123"));
+        assertThat(busy.check()).isEqualTo(DigestCheck.PENDING);
     }
 
     @Test

@@ -87,6 +87,30 @@ class ReplicaDigestTest {
     }
 
     @SimTest(seeds = 1)
+    void new_members_that_differ_from_a_restarted_majority_are_not_ready(Sim sim) {
+        List<ReplicaMachine> nodes = cluster(sim, 3, Digest.USUAL);
+        nodes.forEach(node -> restartPromptly(sim, node, Digest.USUAL));
+        ReplicaMachine leader = nodes.stream()
+                .filter(node -> node.leader() == node.id)
+                .findAny()
+                .orElseThrow();
+        List<ReplicaMachine> added = new ArrayList<>();
+        for (int id : List.of(4, 5)) {
+            leader.get(node -> node.addLearner(id, "n" + id + ":7000"));
+            ReplicaMachine learner = new ReplicaMachine(sim, id)
+                    .start(id, builder -> Digest.CHANGED.apply(builder).join());
+            learner.rejects(Reason.BUSY, Replica::ready);
+            added.add(learner);
+        }
+
+        for (ReplicaMachine learner : added) {
+            assertOnlyReports(sim, learner, nodes.toArray(ReplicaMachine[]::new));
+            assertThat(learner.rejects(Reason.BUSY, Replica::ready)).hasMessageContaining("a majority of the voters");
+        }
+        nodes.forEach(node -> node.get(Replica::ready));
+    }
+
+    @SimTest(seeds = 1)
     void wrong_node_stops_after_all_nodes_have_restarted_from_snapshots(Sim sim) {
         List<ReplicaMachine> nodes = cluster(sim, 3, Digest.USUAL);
         nodes.forEach(ReplicaMachine::close);
@@ -188,11 +212,11 @@ class ReplicaDigestTest {
         assertThat(ready).isCompleted();
     }
 
-    private static void assertOnlyReports(Sim sim, ReplicaMachine right, ReplicaMachine... differing) {
-        CompletableFuture<?> stopped = right.call(Replica::stopped);
+    private static void assertOnlyReports(Sim sim, ReplicaMachine reporter, ReplicaMachine... differing) {
+        CompletableFuture<?> stopped = reporter.call(Replica::stopped);
         sim.runFor(COMPARISONS);
         assertThat(stopped).isNotDone();
-        assertThat(right.status().differingMembers())
+        assertThat(reporter.status().differingMembers())
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(differing).map(node -> node.id).toList());
     }
