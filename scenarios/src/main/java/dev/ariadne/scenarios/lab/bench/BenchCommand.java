@@ -36,10 +36,9 @@ import picocli.CommandLine.Parameters;
                     + " ZooKeeper servers that are idle for ten simulated minutes, and ZooKeeper runs of one simulated"
                     + " minute with three clients. Prints the medians.",
             "",
-            "checker: measures the first call of the Clojure API, and another call after warm-up. Then checks recorded"
-                    + " and synthetic histories with each engine on one thread, and prints the median CPU time of each"
-                    + " check, excluding parsing. A '-' means that the engine does not support the history. Finally"
-                    + " prints the online checker's cost per event.",
+            "checker: checks synthetic histories of transactions for isolation. Then checks recorded and synthetic"
+                    + " histories for linearizability with each engine on one thread, and prints the median CPU time of"
+                    + " each check, excluding parsing. A '-' means that the engine does not support the history.",
             "",
             "Exit codes: 0 measured, 1 a run found a violation or an engine gave a wrong verdict, 2 usage" + " error.",
             ""
@@ -138,7 +137,6 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
     private int checker() throws IOException {
         PrintWriter out = out();
         new TransactionTable(out).print(quick ? QUICK_LENGTH : Integer.MAX_VALUE);
-        new FacadeTable(out).print(); // measure this first, before anything else has started Clojure
         CheckerTable table = new CheckerTable(out);
         if (histories == null) {
             out.println("no recorded histories: pass their directory with --histories");
@@ -148,7 +146,6 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
             table.printFiles(histories);
         }
         table.printSynthetic(quick ? QUICK_LENGTH : Integer.MAX_VALUE);
-        new OnlineTable(out).print(quick);
         return table.contradicted() ? 1 : 0;
     }
 
