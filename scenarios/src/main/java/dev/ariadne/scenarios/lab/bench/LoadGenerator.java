@@ -59,16 +59,10 @@ final class LoadGenerator implements BenchClients {
         }
     }
 
-    /** Notified of each response, on the clients' thread. */
-    interface Listener {
-        void answered(long nanoTime, long latencyNanos);
-    }
-
     private final EventLoopGroup loop;
     private final List<Client> clients = new ArrayList<>();
     private final List<byte[]> requests;
     private final SplittableRandom random = new SplittableRandom(1);
-    private Listener listener = (nanoTime, latency) -> {};
 
     /** The current or most recent run. */
     private Run run = new Run(0, 0);
@@ -103,10 +97,6 @@ final class LoadGenerator implements BenchClients {
             client.channel.config().setAutoRead(true);
             clients.add(client);
         }
-    }
-
-    void setListener(Listener heard) {
-        listener = heard;
     }
 
     @Override
@@ -191,7 +181,6 @@ final class LoadGenerator implements BenchClients {
             inFlight--;
             failures += failed ? 1 : 0;
             latencies.recordValue(now - client.sentAt);
-            listener.answered(now, now - client.sentAt);
             if (now - start >= nanos) {
                 left = 0;
             }

@@ -5,24 +5,21 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.lab.bench.LoadGenerator.Load;
 import dev.ariadne.scenarios.live.LiveCluster;
 import dev.ariadne.scenarios.live.NodeStatus;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.HdrHistogram.Histogram;
 
 /**
  * A soak test that sends a large number of puts on a limited key set to three processes with bounded heaps. Reports the
- * memory usage, the disk usage, and the latency during snapshots. It then kills all three processes and reports how
+ * memory usage, the disk usage, and the latency. It then kills all three processes and reports how
  * long they take to restart.
  */
 public class StoreSoak {
@@ -43,24 +40,12 @@ public class StoreSoak {
     private static final int KEYS = 100_000;
     private static final int CLIENTS = 64;
     private static final int LINES = 10;
-    private static final int WAITS_MAX = 5;
     private static final Duration START_MAX = Duration.ofSeconds(60);
-
-    /**
-     * A response that arrives within this time after the end of a snapshot may still have been delayed by that
-     * snapshot.
-     */
-    private static final long NEAR_NANOS = Duration.ofMillis(50).toNanos();
 
     private final Options options;
     private final String nodeMain;
     private final PrintWriter out;
-
-    /** The latencies of the responses during or shortly after a snapshot on any node. */
-    private final Histogram beside = new Histogram(3);
-
-    private final Histogram otherwise = new Histogram(3);
-    private final LongWaits waits = new LongWaits();
+    private final List<byte[]> requests = StoreRequests.puts(KEYS);
 
     /** @param nodeMain a main class that accepts the flags of {@code ./ariadne node} */
     public StoreSoak(Options options, String nodeMain, PrintWriter out) {
@@ -74,41 +59,22 @@ public class StoreSoak {
         List<String> jvm = new ArrayList<>(ServerJvm.COMMON);
         jvm.addAll(options.jvm);
         jvm.add(JvmLog.option(options.directory));
-        try (LiveCluster cluster = new LiveCluster(options.directory, BenchedStore.NODES, nodeMain, jvm);
-                DirectoryWatch disks = new DirectoryWatch(
-                        cluster.members().stream().collect(Collectors.toMap(id -> id, cluster::data)))) {
+        try (LiveCluster cluster = new LiveCluster(options.directory, BenchedStore.NODES, nodeMain, jvm)) {
             cluster.startAll();
-            NodeId leader = awaitLeader(cluster);
-            Address target = cluster.servers().get(leader);
-            if (target == null) {
-                throw new AssertionError("the leader is not a member: " + leader);
-            }
-            long begun = System.nanoTime();
-            put(cluster, leader, target, disks);
-            Map<Integer, JvmLog> logs = new TreeMap<>();
-            for (int id : cluster.members()) {
-                logs.put(id, JvmLog.read(options.directory, cluster.pid(id)));
-            }
-            print(logs, cluster);
-            print(begun, new StallDiagnosis((int) leader.value(), logs, disks));
-            out.printf(Locale.ROOT, "peak disk use of all nodes: %,d MiB%n", disks.bytesMax() >> 20);
+            put(cluster, awaitLeader(cluster));
+            printMemory(cluster);
             restart(cluster);
         }
     }
 
-    private void put(LiveCluster cluster, NodeId leader, Address target, DirectoryWatch disks)
-            throws IOException, InterruptedException {
+    private void put(LiveCluster cluster, NodeId leader) throws IOException, InterruptedException {
         out.printf("%12s %10s %10s %10s %12s%n", "puts", "per s", "p99 ms", "max ms", "disks MiB");
         int other = cluster.members().stream()
                 .filter(id -> id != leader.value())
                 .findFirst()
                 .orElseThrow();
         long done = 0;
-        try (LoadGenerator generator = new LoadGenerator(target, CLIENTS, StoreRequests.puts(KEYS))) {
-            generator.setListener((nanoTime, latency) -> {
-                (disks.snapshotWithin(NEAR_NANOS) ? beside : otherwise).recordValue(latency);
-                waits.answered(nanoTime, latency);
-            });
+        try (LoadGenerator generator = connect(cluster, leader, CLIENTS)) {
             for (int line = 1; line <= LINES; line++) {
                 if (options.oneDown) {
                     killOrStart(cluster, other, line);
@@ -122,7 +88,7 @@ public class StoreSoak {
                         load.perSecond(),
                         load.millis(99),
                         load.millis(100),
-                        disks.bytes() >> 20,
+                        diskBytes(cluster) >> 20,
                         load.failures() == 0 ? "" : "  " + load.failures() + " failed");
                 out.flush();
             }
@@ -131,6 +97,25 @@ public class StoreSoak {
             out.printf(
                     Locale.ROOT, "node %d had caught up %.2f s after the last put%n", other, catchUp(cluster, other));
         }
+    }
+
+    private LoadGenerator connect(LiveCluster cluster, NodeId leader, int clients) throws IOException {
+        Address target = cluster.servers().get(leader);
+        if (target == null) {
+            throw new AssertionError("the leader is not a member: " + leader);
+        }
+        return new LoadGenerator(target, clients, requests);
+    }
+
+    /** Returns the total size of the nodes' files. A file that its node deletes meanwhile counts as empty. */
+    private static long diskBytes(LiveCluster cluster) {
+        long sum = 0;
+        for (int id : cluster.members()) {
+            for (File file : cluster.data(id).toFile().listFiles()) {
+                sum += file.length();
+            }
+        }
+        return sum;
     }
 
     private void killOrStart(LiveCluster cluster, int node, int line) throws IOException, InterruptedException {
@@ -159,51 +144,18 @@ public class StoreSoak {
         }
     }
 
-    private void print(Map<Integer, JvmLog> logs, LiveCluster cluster) throws IOException {
-        out.printf(
-                Locale.ROOT,
-                "latency while a snapshot was written: at most %.1f ms (p99 %.1f, %d%% of the puts); otherwise: %.1f ms (p99 %.1f)%n",
-                beside.getMaxValue() / 1e6,
-                beside.getValueAtPercentile(99) / 1e6,
-                100 * beside.getTotalCount() / Math.max(1, beside.getTotalCount() + otherwise.getTotalCount()),
-                otherwise.getMaxValue() / 1e6,
-                otherwise.getValueAtPercentile(99) / 1e6);
-        for (Map.Entry<Integer, JvmLog> log : logs.entrySet()) {
+    private void printMemory(LiveCluster cluster) throws IOException {
+        for (int id : cluster.members()) {
+            JvmLog log = JvmLog.read(options.directory, cluster.pid(id));
             out.printf(
                     Locale.ROOT,
                     "node %d: heap at most %d MiB of 512, after a collection %d MiB; peak process memory %d MiB; longest pause %.1f ms%n",
-                    log.getKey(),
-                    log.getValue().usedMiBMax(),
-                    log.getValue().leftMiBMax(),
-                    ProcessCost.residentBytesMax(cluster.pid(log.getKey())) >> 20,
-                    log.getValue().pauseMax() / 1e6);
+                    id,
+                    log.usedMiBMax(),
+                    log.leftMiBMax(),
+                    ProcessCost.residentBytesMax(cluster.pid(id)) >> 20,
+                    log.pauseNanosMax() / 1e6);
         }
-    }
-
-    /** Prints the longest waits, with the pauses and snapshots that coincided with them. */
-    private void print(long begun, StallDiagnosis diagnosis) {
-        Map<String, Long> worst = new LinkedHashMap<>();
-        for (TimeInterval wait : waits.longestFirst()) {
-            worst.putIfAbsent(diagnosis.cause(wait), wait.nanos());
-        }
-        out.printf(
-                Locale.ROOT,
-                "longest waits over %d ms: %s%n",
-                LongWaits.LONG_NANOS / 1_000_000,
-                worst.isEmpty()
-                        ? "none"
-                        : worst.entrySet().stream()
-                                .map(each ->
-                                        String.format(Locale.ROOT, "%.1f ms %s", each.getValue() / 1e6, each.getKey()))
-                                .collect(Collectors.joining(", ")));
-        waits.longestFirst().stream()
-                .limit(WAITS_MAX)
-                .forEach(wait -> out.printf(
-                        Locale.ROOT,
-                        "  %.1f ms, until %.2f s: %s%n",
-                        wait.nanos() / 1e6,
-                        (wait.to() - begun) / 1e9,
-                        diagnosis.describe(wait)));
     }
 
     private void restart(LiveCluster cluster) throws IOException, InterruptedException {
@@ -212,8 +164,13 @@ public class StoreSoak {
         }
         long start = System.nanoTime();
         cluster.startAll();
-        out.println("restart after killing all nodes: "
-                + Restart.watch(start, cluster.servers().values()));
+        try (LoadGenerator client = connect(cluster, awaitLeader(cluster), 1)) {
+            if (client.run(Long.MAX_VALUE, 1).failures() > 0) {
+                throw new IOException("the first put after a restart failed");
+            }
+            double seconds = (System.nanoTime() - start) / 1e9;
+            out.printf(Locale.ROOT, "restart after killing all nodes: first put acknowledged after %.2f s%n", seconds);
+        }
         out.flush();
     }
 

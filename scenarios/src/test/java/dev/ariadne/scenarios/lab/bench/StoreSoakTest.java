@@ -26,14 +26,11 @@ class StoreSoakTest {
                 new StoreSoak.Options(directory, 5_000, true, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         new StoreSoak(options, NodeCommand.class.getName(), new PrintWriter(said)).run();
         assertThat(said.toString().lines())
-                .anyMatch(line -> line.matches(" +5,000 .*"))
+                .anyMatch(line -> line.matches(" +5,000 .* \\d+"))
                 .noneMatch(line -> line.contains("failed"))
                 .anyMatch(line -> line.matches("node \\d is down"))
                 .anyMatch(line -> line.matches("node \\d had caught up \\S+ s after the last put"))
                 .anyMatch(line -> line.matches("node 3: heap at most \\d+ MiB of 512, .* longest pause \\S+ ms"))
-                .anyMatch(line -> line.matches("peak disk use of all nodes: \\d+ MiB"))
-                .anyMatch(line ->
-                        line.matches("restart after killing all nodes: processes started after \\S+ s, disks read after"
-                                + " \\S+ s, leader elected after \\S+ s, first put acknowledged after \\S+ s"));
+                .anyMatch(line -> line.matches("restart after killing all nodes: first put acknowledged after \\S+ s"));
     }
 }
