@@ -147,64 +147,16 @@ public record RaftNodeConfig(
 
     /** Returns a copy with the given {@code slowLeaderHandover}. */
     public RaftNodeConfig withSlowLeaderHandover(boolean enabled) {
-        return new RaftNodeConfig(
-                tickNanos,
-                electionTicks,
-                heartbeatTicks,
-                preVote,
-                checkQuorum,
-                readOption,
-                leaseDriftTicks,
-                forwardProposals,
-                limits,
-                snapshotEveryEntries,
-                snapshotEveryBytes,
-                catchUpEntries,
-                chunkBytes,
-                wal,
-                diskTimeout,
-                enabled);
+        return copy(tickNanos, snapshotEveryEntries, snapshotEveryBytes, catchUpEntries, diskTimeout, enabled);
     }
 
     /** Returns a copy with the given {@code diskTimeout}. */
     public RaftNodeConfig withDiskTimeout(Duration timeout) {
-        return new RaftNodeConfig(
-                tickNanos,
-                electionTicks,
-                heartbeatTicks,
-                preVote,
-                checkQuorum,
-                readOption,
-                leaseDriftTicks,
-                forwardProposals,
-                limits,
-                snapshotEveryEntries,
-                snapshotEveryBytes,
-                catchUpEntries,
-                chunkBytes,
-                wal,
-                timeout,
-                slowLeaderHandover);
+        return copy(tickNanos, snapshotEveryEntries, snapshotEveryBytes, catchUpEntries, timeout, slowLeaderHandover);
     }
 
     public RaftNodeConfig withTickNanos(long nanos) {
-        return new RaftNodeConfig(
-                nanos,
-                electionTicks,
-                heartbeatTicks,
-                preVote,
-                checkQuorum,
-                readOption,
-                leaseDriftTicks,
-                forwardProposals,
-                limits,
-                snapshotEveryEntries,
-                snapshotEveryBytes,
-                catchUpEntries,
-                chunkBytes,
-                wal,
-                diskTimeout,
-                slowLeaderHandover);
+        return copy(nanos, snapshotEveryEntries, snapshotEveryBytes, catchUpEntries, diskTimeout, slowLeaderHandover);
     }
 
     /**
@@ -212,6 +164,17 @@ public record RaftNodeConfig(
      * {@code catchUpEntries}.
      */
     public RaftNodeConfig withSnapshots(long everyEntries, long everyBytes, long catchUp) {
+        return copy(tickNanos, everyEntries, everyBytes, catchUp, diskTimeout, slowLeaderHandover);
+    }
+
+    /** Builds a copy that has the given settings, and takes all other settings from this configuration. */
+    private RaftNodeConfig copy(
+            long tickNanos,
+            long snapshotEveryEntries,
+            long snapshotEveryBytes,
+            long catchUpEntries,
+            Duration diskTimeout,
+            boolean slowLeaderHandover) {
         return new RaftNodeConfig(
                 tickNanos,
                 electionTicks,
@@ -222,9 +185,9 @@ public record RaftNodeConfig(
                 leaseDriftTicks,
                 forwardProposals,
                 limits,
-                everyEntries,
-                everyBytes,
-                catchUp,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
                 chunkBytes,
                 wal,
                 diskTimeout,
