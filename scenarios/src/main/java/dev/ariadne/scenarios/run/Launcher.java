@@ -1,9 +1,12 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.kvstore.cli.CommandLines;
+import dev.ariadne.sim.engine.run.ChildJvm;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +25,24 @@ public final class Launcher {
             "-XX:ReservedCodeCacheSize=400m",
             "-XX:MetaspaceSize=256m");
 
+    public static final String CLASS_PATH = System.getProperty("java.class.path");
+
     private Launcher() {}
+
+    /** Starts a second JVM that shares the standard error of this one. If this JVM ends first, the other one is ended too. */
+    public static Process startJvm(
+            Path home, List<String> options, String classPath, String mainClass, List<String> arguments)
+            throws IOException {
+        List<String> all = new ArrayList<>(List.of("-XX:+UseParallelGC"));
+        all.addAll(options);
+        Process process = ChildJvm.ofJdk(home, all, classPath, mainClass, arguments)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        Thread end = new Thread(process::destroy);
+        Runtime.getRuntime().addShutdownHook(end);
+        var unused = process.onExit().thenRun(() -> Runtime.getRuntime().removeShutdownHook(end));
+        return process;
+    }
 
     /** Returns the root of the checkout from which this class was compiled, if it still runs from there. */
     public static Optional<Path> checkout() {

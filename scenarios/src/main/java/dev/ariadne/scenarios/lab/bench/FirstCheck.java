@@ -1,10 +1,11 @@
 package dev.ariadne.scenarios.lab.bench;
 
+import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.sim.engine.run.ChildJvm;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.List;
 
 /** Measures how long it takes to check a history in a newly started JVM. Most histories are checked that way. */
 final class FirstCheck {
@@ -12,16 +13,9 @@ final class FirstCheck {
 
     /** Returns the milliseconds of processor time that the check takes in a new JVM of the same kind. */
     static double millis(int transactions, boolean skew) throws IOException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseParallelGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        FirstCheck.class.getName(),
-                        Integer.toString(transactions),
-                        Boolean.toString(skew))
-                .redirectError(Redirect.INHERIT)
-                .start();
+        List<String> arguments = List.of(Integer.toString(transactions), Boolean.toString(skew));
+        Process process = Launcher.startJvm(
+                ChildJvm.OWN_HOME, List.of(), Launcher.CLASS_PATH, FirstCheck.class.getName(), arguments);
         try (InputStream in = process.getInputStream()) {
             return Double.parseDouble(new String(in.readAllBytes(), StandardCharsets.US_ASCII).strip());
         }

@@ -10,6 +10,7 @@ import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.engine.run.ChildJvm;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -61,15 +62,14 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
         long seeds = range.seeds();
         PrintWriter out = out();
         ProgressLine progress = new ProgressLine(seeds * (jvm == null ? 4 : 5), err());
-        Path home = Path.of(System.getProperty("java.home"));
         List<String> hashesAlike = new ArrayList<>(List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"));
         if (chosen instanceof NodeScenario || chosen instanceof ProductionScenario) {
             hashesAlike.addAll(Launcher.MACHINE_OPTIONS);
         }
         try (RunEnvironment here = here(chosen);
-                ChildJvm fresh = ChildJvm.withOtherSetOrder(home, choice.words(range.scenario), hashesAlike);
+                TwinJvm fresh = TwinJvm.withOtherSetOrder(ChildJvm.OWN_HOME, choice.words(range.scenario), hashesAlike);
                 RunEnvironment other =
-                        jvm == null ? null : new ChildJvm(jvm, choice.words(range.scenario), List.of())) {
+                        jvm == null ? null : new TwinJvm(jvm, choice.words(range.scenario), List.of())) {
             DeterminismCheck proof =
                     new DeterminismCheck(here, new Seeds(range.from, seeds, false), threads, progress, out);
             out.printf(Locale.ROOT, "%s, %s%n", range.scenario, proof.begin());

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The child process of a {@link ChildJvm}. It reads one request per line until its input ends. */
+/** The child process of a {@link TwinJvm}. It reads one request per line until its input ends. */
 @Command(name = "twin", hidden = true)
 public final class TwinCommand extends BaseCommand implements Callable<Integer> {
     @Mixin

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.lab.planted;
 
 import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.sim.engine.run.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,24 +34,14 @@ record PlantedJvm(String label, List<Path> classes, List<String> options) {
      * @return the exit code
      */
     int run(List<String> arguments, Consumer<String> onLine) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-XX:+UseParallelGC");
-        command.addAll(options);
-        command.add("-Dariadne.terminal=" + Boolean.getBoolean("ariadne.terminal"));
-        command.add("-Dariadne.label=" + label + ": ");
-        command.addAll(List.of("-cp", Checkout.classPath(classes), Launcher.MAIN_CLASS));
-        command.addAll(arguments);
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        Thread end = new Thread(process::destroy);
-        Runtime.getRuntime().addShutdownHook(end);
+        List<String> all = new ArrayList<>(options);
+        all.add("-Dariadne.terminal=" + Boolean.getBoolean("ariadne.terminal"));
+        all.add("-Dariadne.label=" + label + ": ");
+        Process process =
+                Launcher.startJvm(ChildJvm.OWN_HOME, all, Checkout.classPath(classes), Launcher.MAIN_CLASS, arguments);
         try (BufferedReader said = process.inputReader()) {
             said.lines().forEach(onLine);
         }
-        int exit = Checkout.exitOf(process);
-        Runtime.getRuntime().removeShutdownHook(end);
-        return exit;
+        return Checkout.exitOf(process);
     }
 }

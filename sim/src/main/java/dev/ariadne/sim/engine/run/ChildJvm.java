@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares a JVM with the options and the class path of this one, but without its debug agent. */
+/** Prepares a second JVM. By default, it has the options and the class path of this one, but not its debug agent. */
 public final class ChildJvm {
     /** A longer class path goes into a file, because Windows limits a command to 32,767 characters. */
     private static final int INLINE_LENGTH_MAX = 8_000;
+
+    public static final Path OWN_HOME = Path.of(System.getProperty("java.home"));
 
     private ChildJvm() {}
 
@@ -37,6 +39,17 @@ public final class ChildJvm {
         return withOptions(options, mainClass, arguments);
     }
 
+    /** Prepares a JVM of the JDK in the given home directory, which has only the given options and class path. */
+    public static ProcessBuilder ofJdk(
+            Path home, List<String> options, String classPath, String mainClass, List<String> arguments) {
+        List<String> command = new ArrayList<>(options);
+        command.add(0, home.resolve("bin/java").toString());
+        command.addAll(List.of(
+                "-cp", classPath.length() <= INLINE_LENGTH_MAX ? classPath : "@" + saved(classPath), mainClass));
+        command.addAll(arguments);
+        return new ProcessBuilder(command);
+    }
+
     private static List<String> ownOptions() {
         List<String> options =
                 new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -45,14 +58,9 @@ public final class ChildJvm {
     }
 
     private static ProcessBuilder withOptions(List<String> options, String mainClass, List<String> arguments) {
-        List<String> command = new ArrayList<>(options);
-        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         String classPath = String.join(
                 File.pathSeparator, classPathOf(Thread.currentThread().getContextClassLoader()));
-        command.addAll(List.of(
-                "-cp", classPath.length() <= INLINE_LENGTH_MAX ? classPath : "@" + saved(classPath), mainClass));
-        command.addAll(arguments);
-        ProcessBuilder jvm = new ProcessBuilder(command);
+        ProcessBuilder jvm = ofJdk(OWN_HOME, options, classPath, mainClass, arguments);
         // The input arguments already include the options from these variables.
         jvm.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         return jvm;

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Runs seeds in a separate JVM. That JVM stays alive until it is closed, so that a difference that occurs only in that
  * JVM can be reproduced.
  */
-final class ChildJvm implements RunEnvironment {
+final class TwinJvm implements RunEnvironment {
     /** Limits the search for another order of sets, because a JDK need not vary that order. */
     private static final int STARTS_MAX = 20;
 
@@ -34,19 +34,14 @@ final class ChildJvm implements RunEnvironment {
      * @param home the JDK's home directory
      * @throws UsageException if there is no JVM
      */
-    ChildJvm(Path home, List<String> scenario, List<String> options) throws IOException {
+    TwinJvm(Path home, List<String> scenario, List<String> options) throws IOException {
         Path java = home.resolve("bin/java");
         if (!Files.isExecutable(java)) {
             throw new UsageException("--jvm must be the home directory of a JDK, but there is no " + java);
         }
-        List<String> command = new ArrayList<>(List.of(java.toString(), "-XX:+UseParallelGC"));
-        command.addAll(options);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Launcher.MAIN_CLASS, "twin"));
-        command.addAll(scenario);
-        process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+        List<String> arguments = new ArrayList<>(List.of("twin"));
+        arguments.addAll(scenario);
+        process = Launcher.startJvm(home, options, Launcher.CLASS_PATH, Launcher.MAIN_CLASS, arguments);
         in = process.inputReader();
         out = new PrintWriter(process.outputWriter(), true);
     }
@@ -55,9 +50,9 @@ final class ChildJvm implements RunEnvironment {
      * Starts a JVM that iterates over {@code Set.of} and {@code Map.of} in the opposite direction to this JVM. Each JVM
      * chooses its order at random, so an arbitrary JVM can share this JVM's order for small sets.
      */
-    static ChildJvm withOtherSetOrder(Path home, List<String> scenario, List<String> options) throws IOException {
+    static TwinJvm withOtherSetOrder(Path home, List<String> scenario, List<String> options) throws IOException {
         for (int starts = 1; ; starts++) {
-            ChildJvm child = new ChildJvm(home, scenario, options);
+            TwinJvm child = new TwinJvm(home, scenario, options);
             if (starts == STARTS_MAX || !child.setOrder().equals(TwinCommand.setOrder())) {
                 return child;
             }
