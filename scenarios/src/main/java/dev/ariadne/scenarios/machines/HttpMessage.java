@@ -50,7 +50,10 @@ public record HttpMessage(String head, Bytes body) {
         return all;
     }
 
-    /** Collects the bytes of consecutive messages as they arrive. */
+    /**
+     * Collects the bytes of consecutive messages as they arrive. This parser also runs on the machines of the scenario {@code production-replica}, where
+     * Netty's codec would change the runs of saved plans.
+     */
     public static final class Parser {
         private final StringBuilder unparsed = new StringBuilder();
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
