@@ -35,12 +35,6 @@ public final class DiskFile implements Closeable {
         return node instanceof Folder;
     }
 
-    /** Returns the attributes, as {@code fstat} does. This takes no simulated time. */
-    @Internal
-    public Attributes attributes() {
-        return calls.names.attributes(node);
-    }
-
     /** Returns the length of the file, or the nominal size of a directory. */
     public long size() throws IOException {
         check();

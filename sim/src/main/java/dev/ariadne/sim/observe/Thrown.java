@@ -21,7 +21,6 @@ public final class Thrown {
     public final int activity;
 
     public final long time;
-    public final int thread;
 
     /** The simple name of the exception's class. */
     public final String type;
@@ -40,10 +39,9 @@ public final class Thrown {
     /** The last catch clause of the user's code that caught the exception. */
     public @Nullable SourceLine handler;
 
-    public Thrown(int activity, long time, int thread, String type, String description) {
+    public Thrown(int activity, long time, String type, String description) {
         this.activity = activity;
         this.time = time;
-        this.thread = thread;
         this.type = type;
         this.description = description;
     }

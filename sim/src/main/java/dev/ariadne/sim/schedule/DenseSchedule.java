@@ -74,10 +74,6 @@ public final class DenseSchedule {
         holdsPerOperation = 0.25 * (1 << draws.nextInt(4));
     }
 
-    public DenseStyle style() {
-        return style;
-    }
-
     /** Returns the number of the latest round. The setup counts as round 0. */
     public int round() {
         return round;

@@ -138,7 +138,7 @@ final class PathRecorder {
             activity = host.trace()
                     .add(host.worldNow(), host.id(), origin, Activity.Kind.EXCEPTION, "", 0, 0, 0, 0, description);
         }
-        Thrown record = new Thrown(activity, host.worldNow(), thread.number(), typeOf(thrown), description);
+        Thrown record = new Thrown(activity, host.worldNow(), typeOf(thrown), description);
         record.lines.add(line);
         path.exceptions().add(record);
         tracked.addFirst(new Tracked(thrown, record));

@@ -65,11 +65,6 @@ public record Event(
         return value instanceof FailedCheck known ? known : new FailedCheck(text, text);
     }
 
-    /** Returns the event's line in a trace file. */
-    public String line() {
-        return Trace.line(time, kind, subject, object, text);
-    }
-
     public boolean isFirstStart() {
         return is(EventKind.START) && lifecycle().incarnation() == 1;
     }

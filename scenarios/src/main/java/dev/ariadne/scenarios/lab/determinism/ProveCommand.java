@@ -67,9 +67,9 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
             hashesAlike.addAll(Launcher.MACHINE_OPTIONS);
         }
         try (RunEnvironment here = here(chosen);
-                TwinJvm fresh = TwinJvm.withOtherSetOrder(ChildJvm.OWN_HOME, choice.words(range.scenario), hashesAlike);
-                RunEnvironment other =
-                        jvm == null ? null : new TwinJvm(jvm, choice.words(range.scenario), List.of())) {
+                TwinJvm fresh =
+                        TwinJvm.withOtherSetOrder(ChildJvm.OWN_HOME, choice.words(range.scenario), hashesAlike);
+                RunEnvironment other = jvm == null ? null : new TwinJvm(jvm, choice.words(range.scenario), List.of())) {
             DeterminismCheck proof =
                     new DeterminismCheck(here, new Seeds(range.from, seeds, false), threads, progress, out);
             out.printf(Locale.ROOT, "%s, %s%n", range.scenario, proof.begin());

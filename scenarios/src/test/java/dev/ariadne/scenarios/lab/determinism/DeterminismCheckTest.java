@@ -127,8 +127,7 @@ class DeterminismCheckTest {
     void another_jvm_gives_the_same_trace() throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
         try (RunEnvironment here = ProveCommand.here(Scenario.SWARM);
-                TwinJvm there =
-                        TwinJvm.withOtherSetOrder(home, List.of("swarm"), List.of("-XX:TieredStopAtLevel=1"))) {
+                TwinJvm there = TwinJvm.withOtherSetOrder(home, List.of("swarm"), List.of("-XX:TieredStopAtLevel=1"))) {
             assertThat(there.setOrder()).isNotEqualTo(TwinCommand.setOrder());
             Seeds seeds = new Seeds(1, 3, true);
             assertThat(there.run(seeds, 2, next -> {})).isEqualTo(here.run(seeds, 1, next -> {}));

@@ -82,11 +82,6 @@ public final class SourceLine {
         isHandler = true;
     }
 
-    /** Returns whether this is the first line of a catch clause. */
-    public boolean isHandler() {
-        return isHandler;
-    }
-
     public void markAsCatchingEverything() {
         catchesEverything = true;
     }

@@ -9,11 +9,6 @@ public final class JdkRules {
 
     private JdkRules() {}
 
-    /** @throws UnsupportedPlatformException if the agent does not support this operating system */
-    static Rules all() {
-        return all(HostSystem.current());
-    }
-
     public static Rules all(HostSystem host) {
         Rules rules = new Rules();
         time(rules);
