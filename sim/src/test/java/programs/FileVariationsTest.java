@@ -1,5 +1,7 @@
 package programs;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,12 +13,10 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Trace;
-import dev.ariadne.sim.world.Variations;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -162,7 +162,7 @@ class FileVariationsTest {
             sim.runFor(Duration.ofSeconds(2));
             assertThat(app.read("holds")).as("with %s", knobs).isEqualTo(String.valueOf(holds));
         };
-        Sim run = Simulator.play(simulation, Branch.ofSeed(seed).withKnobs(knobs), Budget.USUAL, new Trace());
+        Sim run = Simulator.play(simulation, RunSpec.ofSeed(seed).withKnobs(knobs), Budget.USUAL, new Trace());
         assertThat(run.violation()).isNull();
         assertThat(Plays.hash(Plays.replay(run.plan(), simulation))).isEqualTo(Plays.hash(run));
     }
@@ -179,13 +179,13 @@ class FileVariationsTest {
             })
     void only_the_variation_breaks_the_assumption(String name) {
         expect(true, name, 3, Map.of());
-        expect(false, name, 3, Map.of(Variations.KNOB + "." + name, "true"));
+        expect(false, name, 3, Map.of(Knob.VARIATION.named(name), "true"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"move", "copy", "truncate"})
     void operation_has_its_real_system_calls_except_in_an_old_plan(String name) {
-        expect(true, name, 1, Map.of(Variations.SYSTEM_CALLS_KNOB, "false"));
+        expect(true, name, 1, Map.of(Knob.SYSTEM_CALLS.label, "false"));
         expect(false, name, 1, Map.of());
     }
 

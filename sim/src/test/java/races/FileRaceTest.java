@@ -1,11 +1,11 @@
 package races;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.workload.Concurrently;
@@ -37,8 +37,8 @@ class FileRaceTest {
 
     @Test
     void dense_run_holds_a_thread_between_creating_and_writing_a_file() {
-        Sim run = RUNS.plan("pollsFile", Branch.dense(1, DenseStyle.HOLDS).asPlan());
-        Plan earlier = run.plan().withKnobs(Maps.filterKeys(run.plan().knobs(), name -> !name.startsWith(Choice.KNOB)));
+        Sim run = RUNS.plan("pollsFile", RunSpec.dense(1, DenseStyle.HOLDS).asPlan());
+        Plan earlier = run.plan().withKnobs(Maps.filterKeys(run.plan().knobs(), name -> !Knob.isOfWorkloads(name)));
 
         assertThat(Runs.describe(run)).contains("[contents]");
         assertThat(Runs.describe(RUNS.plan("pollsFile", earlier))).isEqualTo("passed");

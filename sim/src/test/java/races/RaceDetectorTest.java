@@ -1,12 +1,12 @@
 package races;
 
+import dev.ariadne.sim.nemesis.Knob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.Concurrently;
 import java.lang.reflect.Method;
@@ -60,7 +60,7 @@ class RaceDetectorTest {
     @ParameterizedTest
     @MethodSource("orderedPrograms")
     void ordered_accesses_do_not_race(String program) {
-        assertThat(racesOf(run(program, RaceCheck.ON))).isEmpty();
+        assertThat(racesOf(run(program, Map.of(Knob.RACE_DETECTOR.label, "true")))).isEmpty();
     }
 
     @ParameterizedTest
@@ -75,11 +75,11 @@ class RaceDetectorTest {
         "busyWait, Orderings.value"
     })
     void race_is_reported_once_and_only_for_a_plan_with_the_knob(String program, String subject) {
-        Sim checked = run(program, RaceCheck.ON);
+        Sim checked = run(program, Map.of(Knob.RACE_DETECTOR.label, "true"));
         Sim plain = run(program, Map.of());
 
         assertThat(racesOf(checked)).containsExactly(subject);
-        assertThat(checked.plan().knobs()).containsKey(RaceCheck.KNOB);
+        assertThat(checked.plan().knobs()).containsKey(Knob.RACE_DETECTOR.label);
         assertThat(racesOf(plain)).isEmpty();
         assertThat(checked.world().trace().hash())
                 .isEqualTo(plain.world().trace().hash());
@@ -88,7 +88,7 @@ class RaceDetectorTest {
     @Test
     @Tag("live")
     void detector_neither_hashes_nor_retains_objects() {
-        assertThat(Simulator.of(run("observeObjects", RaceCheck.ON)).logs().get("app"))
+        assertThat(Simulator.of(run("observeObjects", Map.of(Knob.RACE_DETECTOR.label, "true"))).logs().get("app"))
                 .contains("true")
                 .isEqualTo(Simulator.of(run("observeObjects", Map.of())).logs().get("app"));
     }

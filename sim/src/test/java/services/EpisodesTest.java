@@ -1,5 +1,6 @@
 package services;
 
+import dev.ariadne.sim.nemesis.Knob;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.PARTITION;
 import static java.time.Duration.ofSeconds;
@@ -80,7 +81,7 @@ class EpisodesTest {
         List<TimedFault> faults = Arrays.stream(faultSeconds)
                 .mapToObj(second -> new TimedFault(second * SECOND, new Fault.Restart(1)))
                 .toList();
-        return new Plan("sim", 1, new TreeMap<>(Map.of(EpisodePlan.KNOB, episodes)), faults, List.of());
+        return new Plan("sim", 1, new TreeMap<>(Map.of(Knob.EPISODES.label, episodes)), faults, List.of());
     }
 
     @Test

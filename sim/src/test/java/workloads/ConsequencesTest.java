@@ -1,5 +1,7 @@
 package workloads;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
@@ -7,8 +9,6 @@ import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Task;
-import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
@@ -35,7 +35,7 @@ class ConsequencesTest {
     /** Repeats a run, each time with the findings so far as known ones, until it has no new finding. */
     private static List<String> findings(String method) {
         List<String> findings = new ArrayList<>();
-        Plan plan = Branch.ofSeed(IDLE_SEED).asPlan();
+        Plan plan = RunSpec.ofSeed(IDLE_SEED).asPlan();
         while (true) {
             Sim run = RUNS.plan(method, plan);
             Optional<String> knob = Simulator.of(run).alarms().verdict().newFinding(false);
@@ -115,7 +115,7 @@ class ConsequencesTest {
     @CsvSource({"hangs, Operation never ended", "hangsInTask, Operation never ended", "keepsNull, No recovery"})
     void plan_of_an_earlier_release_still_ends_at_a_consequence(String method, String consequence) {
         Plan plan = RUNS.seed(method, IDLE_SEED).plan();
-        plan = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.startsWith(Choice.KNOB)));
+        plan = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !Knob.isOfWorkloads(name)));
         String known = Simulator.of(RUNS.plan(method, plan))
                 .alarms()
                 .verdict()

@@ -1,12 +1,12 @@
 package workloads;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.DenseStyle;
@@ -23,7 +23,7 @@ import services.Runs;
 /** The stalls of a dense run are faults, so they must end before the test checks the final state. */
 class StallsTest {
     private static final Runs RUNS = new Runs(StallsTest.class);
-    private static final Plan STALLS = Branch.dense(2, DenseStyle.STALLS).asPlan();
+    private static final Plan STALLS = RunSpec.dense(2, DenseStyle.STALLS).asPlan();
 
     private static void startTimer() {
         var unused = Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.SECONDS);
@@ -50,7 +50,7 @@ class StallsTest {
     @Test
     void final_read_is_stalled_only_in_a_plan_of_an_earlier_release() {
         Sim run = RUNS.plan("readsFinally", STALLS);
-        Plan earlier = run.plan().withKnobs(Maps.filterKeys(run.plan().knobs(), name -> !name.startsWith(Choice.KNOB)));
+        Plan earlier = run.plan().withKnobs(Maps.filterKeys(run.plan().knobs(), name -> !Knob.isOfWorkloads(name)));
         Sim stalled = RUNS.plan("readsFinally", earlier);
 
         assertThat(Runs.describe(run)).isEqualTo("passed");

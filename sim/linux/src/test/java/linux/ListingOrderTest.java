@@ -1,5 +1,6 @@
 package linux;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Budget;
@@ -7,7 +8,6 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variation;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class ListingOrderTest {
                     () -> machine.exitStatus().isPresent());
             names.addAll(machine.log().lines().toList());
         };
-        assertThat(Simulator.play(simulation, Branch.ofSeed(1).withKnobs(knobs), Budget.USUAL, new Trace())
+        assertThat(Simulator.play(simulation, RunSpec.ofSeed(1).withKnobs(knobs), Budget.USUAL, new Trace())
                         .violation())
                 .isNull();
         return names;

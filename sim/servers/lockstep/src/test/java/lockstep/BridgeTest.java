@@ -1,5 +1,7 @@
 package lockstep;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,8 +13,6 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.RelayedConnection;
-import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.BufferedReader;
@@ -136,20 +136,20 @@ class BridgeTest {
     @Test
     void wait_polls_the_server_unless_it_replays_an_earlier_plan() {
         List<Long> queries = new ArrayList<>();
-        Function<Branch, Sim> run = branch -> {
+        Function<RunSpec, Sim> run = spec -> {
             queries.clear();
-            return Simulator.play(sim -> awaitClock(sim, queries), branch, Budget.USUAL, new Trace());
+            return Simulator.play(sim -> awaitClock(sim, queries), spec, Budget.USUAL, new Trace());
         };
-        Plan plan = run.apply(Branch.ofSeed(1)).plan();
+        Plan plan = run.apply(RunSpec.ofSeed(1)).plan();
         List<Long> polls = List.copyOf(queries);
         assertThat(polls).hasSizeBetween(2, 20);
 
-        assertThat(run.apply(Branch.replaying(plan)).plan()).isEqualTo(plan);
+        assertThat(run.apply(RunSpec.replaying(plan)).plan()).isEqualTo(plan);
         assertThat(queries).isEqualTo(polls);
 
-        Plan earlier = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.equals(Choice.POLLED_FALLBACK.knob)));
-        assertThat(run.apply(Branch.replaying(earlier)).plan().knobs())
-                .containsEntry(Choice.POLLED_FALLBACK.knob, "false");
+        Plan earlier = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.equals(Knob.POLLED_FALLBACK.label)));
+        assertThat(run.apply(RunSpec.replaying(earlier)).plan().knobs())
+                .containsEntry(Knob.POLLED_FALLBACK.label, "false");
         assertThat(queries).hasSizeGreaterThan(100);
     }
 

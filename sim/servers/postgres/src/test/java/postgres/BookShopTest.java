@@ -1,5 +1,6 @@
 package postgres;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
 import static java.time.Duration.ofSeconds;
@@ -11,7 +12,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.JavaProgram;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
@@ -60,11 +60,11 @@ class BookShopTest {
     @Test
     void faults_find_the_double_charge_and_races_find_the_second_voucher() {
         References references = new References();
-        Function<Branch, Sim> run =
-                branch -> Simulator.play(BookShopTest::test, branch, Budget.USUAL, new Trace(), references);
+        Function<RunSpec, Sim> run =
+                spec -> Simulator.play(BookShopTest::test, spec, Budget.USUAL, new Trace(), references);
 
         assertThat(LongStream.rangeClosed(1, 10)
-                        .mapToObj(Branch::ofSeed)
+                        .mapToObj(RunSpec::ofSeed)
                         .map(run)
                         .map(Runs::outcome)
                         .filter(each -> !each.equals("passed"))
@@ -72,10 +72,10 @@ class BookShopTest {
                 .get()
                 .asString()
                 .startsWith("Wrong data: PUT /orders/{id} left extra rows in provider");
-        Sim raced = run.apply(Branch.withRaces(1));
+        Sim raced = run.apply(RunSpec.withRaces(1));
         assertThat(Runs.outcome(raced))
                 .startsWith("Wrong data: Two concurrent copies of DELETE /orders/{id} left extra rows in voucher");
-        assertThat(Runs.hash(run.apply(Branch.replaying(raced.plan())))).isEqualTo(Runs.hash(raced));
+        assertThat(Runs.hash(run.apply(RunSpec.replaying(raced.plan())))).isEqualTo(Runs.hash(raced));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.catalog;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Situation;
 import dev.ariadne.sim.nemesis.Branch;
@@ -23,8 +24,8 @@ public interface PlanSource {
      * Returns the plan, including all faults, for a run of a guided search. By default, a run that continues an earlier
      * run keeps that run's faults and gets no new ones.
      */
-    default Plan plan(Branch branch) {
-        return branch instanceof Branch.Fresh ? plan(branch.given().seed()) : branch.given();
+    default Plan plan(RunSpec spec) {
+        return spec.branch() instanceof Branch.Fresh ? plan(spec.seed()) : spec.given();
     }
 
     /** Returns the part of a plan whose faults the sweep may replace, or nothing if the scenario has no machines whose steps the sweep can see. */

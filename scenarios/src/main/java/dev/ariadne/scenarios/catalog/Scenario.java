@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.catalog;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.ImmutableList;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
@@ -166,11 +167,11 @@ public enum Scenario implements PlanSource {
     }
 
     @Override
-    public Plan plan(Branch branch) {
-        Plan given = branch.given();
-        return branch instanceof Branch.Fresh
+    public Plan plan(RunSpec spec) {
+        Plan given = spec.given();
+        return spec.branch() instanceof Branch.Fresh
                 ? plan(given.seed())
-                : branch.completedWith(plan(given.seed(), Knobs.fromText(given.knobs()), branch.faultSeed())
+                : spec.completedWith(plan(given.seed(), Knobs.fromText(given.knobs()), spec.faultSeed())
                         .faults());
     }
 

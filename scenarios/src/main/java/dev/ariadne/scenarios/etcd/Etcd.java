@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.etcd;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.oracle.Count;
@@ -82,11 +83,11 @@ public record Etcd(boolean serializableReads) implements PlanSource {
     }
 
     @Override
-    public Plan plan(Branch branch) {
-        Plan given = branch.given();
-        return branch instanceof Branch.Fresh
+    public Plan plan(RunSpec spec) {
+        Plan given = spec.given();
+        return spec.branch() instanceof Branch.Fresh
                 ? plan(given.seed())
-                : branch.completedWith(faults(branch.faultSeed(), EtcdSettings.fromText(given.knobs())));
+                : spec.completedWith(faults(spec.faultSeed(), EtcdSettings.fromText(given.knobs())));
     }
 
     /** Generates faults less often than for our own store, because etcd's election timeout is longer. */

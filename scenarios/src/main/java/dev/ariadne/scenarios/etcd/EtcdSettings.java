@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.etcd;
 
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
@@ -35,7 +36,7 @@ record EtcdSettings(
         text.put("pre-vote", preVote ? "1" : "0");
         text.put("serializable-reads", serializableReads ? "1" : "0");
         text.put(DiskModel.KNOB, diskModel.label());
-        text.put(Scheduling.KNOB, scheduling.label());
+        text.put(Knob.SCHEDULING.label, scheduling.label());
         return text;
     }
 
@@ -49,7 +50,7 @@ record EtcdSettings(
                 knobs.number("pre-vote", 0, 0, 1) == 1,
                 knobs.number("serializable-reads", 0, 0, 1) == 1,
                 knobs.diskModel(),
-                Scheduling.of(text));
+                knobs.scheduling());
         knobs.allowOnly(settings.toText().keySet());
         return settings;
     }

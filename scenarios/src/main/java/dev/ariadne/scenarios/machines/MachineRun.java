@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.machines;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.base.Throwables;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.scenarios.oracle.Count;
@@ -7,7 +8,6 @@ import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ public record MachineRun(Sim sim, Counts counts, History history) {
                     phases.checkState();
                     phases.checkHistory();
                 },
-                Branch.ofRandomness(plan),
+                RunSpec.ofRandomness(plan),
                 new Budget(eventsMax, Math.min(until, NANOS_MAX)),
                 trace);
         if (prepared.isEmpty()) {

@@ -1,9 +1,11 @@
 package dev.ariadne.scenarios.machines;
 
+import dev.ariadne.sim.nemesis.Knob;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.schedule.Scheduling;
 import java.util.Map;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -23,8 +25,12 @@ public record PlanKnobs(Map<String, String> text) {
     }
 
     public DiskModel diskModel() {
-        return DiskModel.parse(text.getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
-    }
+        return DiskModel.parse(Knob.FILESYSTEM.valueIn(text));
+}
+
+public Scheduling scheduling() {
+return Scheduling.parse(Knob.SCHEDULING.valueIn(text));
+}
 
     /** Rejects every knob that is not among the given names. */
     public void allowOnly(Set<String> names) {

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.node;
 
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
@@ -36,7 +37,7 @@ record NodeSettings(
         text.put("snapshot-entries", Integer.toString(snapshotEntries));
         text.put("quota-kib", Integer.toString(quotaKib));
         text.put(DiskModel.KNOB, diskModel.label());
-        text.put(Scheduling.KNOB, scheduling.label());
+        text.put(Knob.SCHEDULING.label, scheduling.label());
         return text;
     }
 
@@ -49,7 +50,7 @@ record NodeSettings(
                 knobs.number("snapshot-entries", 30_000, 1, Integer.MAX_VALUE),
                 knobs.number("quota-kib", 0, 0, 1 << 20),
                 knobs.diskModel(),
-                Scheduling.of(text));
+                knobs.scheduling());
         knobs.allowOnly(settings.toText().keySet());
         return settings;
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.production;
 
+import dev.ariadne.sim.nemesis.Knob;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.scenarios.machines.PlanKnobs;
@@ -74,7 +75,7 @@ record ProductionSettings(
                 Parameters.word(monitor),
                 DiskModel.KNOB,
                 diskModel.label(),
-                Scheduling.KNOB,
+                Knob.SCHEDULING.label,
                 scheduling.label()));
     }
 
@@ -92,7 +93,7 @@ record ProductionSettings(
                 Parameters.constant("knob handover", Switch.class, text.getOrDefault(HANDOVER, "on")),
                 Parameters.constant("knob monitor", Switch.class, text.getOrDefault("monitor", "off")),
                 knobs.diskModel(),
-                Scheduling.of(text),
+                knobs.scheduling(),
                 ClientSettings.fromText(text));
         knobs.allowOnly(settings.toText().keySet());
         return settings;

@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.zookeeper;
 
+import dev.ariadne.sim.nemesis.Knob;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.disk.DiskModel;
-import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -43,7 +43,7 @@ record EnsembleSettings(
             "sends-snapshots",
             "known",
             DiskModel.KNOB,
-            Scheduling.KNOB);
+            Knob.SCHEDULING.label);
 
     /** Separates the texts of known violations. */
     private static final String OR = " || ";

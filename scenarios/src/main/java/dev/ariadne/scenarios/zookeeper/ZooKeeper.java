@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.zookeeper;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.zookeeper.PlannedCall.Kind;
@@ -125,21 +127,21 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
 
     /** Returns the plan for a run of a guided search, which uses {@linkplain ShortPlans short plans}. */
     @Override
-    public Plan plan(Branch branch) {
-        long seed = branch.given().seed();
-        if (branch instanceof Branch.Fresh) {
+    public Plan plan(RunSpec spec) {
+        long seed = spec.seed();
+        if (spec.branch() instanceof Branch.Fresh) {
             EnsembleSettings settings = ShortPlans.settings(seed, version, CALM_MILLIS, known);
             List<TimedOperation> calls = calls(seed, settings, ShortPlans.PAUSE_NANOS, ShortPlans.PAUSE_OCTAVES);
             return new Plan(NAME, seed, knobs(settings), ShortPlans.faults(seed, settings, KINDS), calls);
         }
         // The plan may come from a corpus that was made with other options.
-        SortedMap<String, String> knobs = new TreeMap<>(branch.given().knobs());
+        SortedMap<String, String> knobs = new TreeMap<>(spec.given().knobs());
         knobs.remove("known");
         SortedMap<String, String> own = settings(seed).toText();
         own.keySet().retainAll(List.of("version", "known"));
         knobs.putAll(own);
         EnsembleSettings settings = EnsembleSettings.fromText(knobs);
-        return branch.completedWith(ShortPlans.faults(branch.faultSeed(), settings, KINDS))
+        return spec.completedWith(ShortPlans.faults(spec.faultSeed(), settings, KINDS))
                 .withKnobs(knobs);
     }
 
@@ -150,7 +152,7 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
 
     private static SortedMap<String, String> knobs(EnsembleSettings settings) {
         SortedMap<String, String> knobs = settings.toText();
-        knobs.put(Scheduling.KNOB, Scheduling.RANDOM.label());
+        knobs.put(Knob.SCHEDULING.label, Scheduling.RANDOM.label());
         return knobs;
     }
 

@@ -12,13 +12,13 @@ import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.zookeeper.Caller.Due;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
@@ -139,7 +139,7 @@ public final class ZooKeeperRun {
         Ledger seen = new Ledger(what -> playing.always("Transactions", false, () -> what));
         ledger = seen;
         playing.diskModel(settings.diskModel());
-        Simulator.of(playing).schedule().use(Scheduling.of(plan.knobs()));
+        Simulator.of(playing).schedule().use(new PlanKnobs(plan.knobs()).scheduling());
         settings.known().forEach(playing::ignoreViolation);
         Ensemble ensemble =
                 new Ensemble(playing, settings, programs, (server, why) -> mayBeRenewed(playing, server, why));

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.sim.engine.run.Plans;
@@ -58,12 +59,12 @@ final class CorpusConditions {
         }
 
         @Override
-        protected Ended play(Branch branch, Trace trace) {
-            if (!(branch instanceof Branch.Fresh)) {
-                return runner.play(branch, trace);
+        protected Ended play(RunSpec spec, Trace trace) {
+            if (!(spec.branch() instanceof Branch.Fresh)) {
+                return runner.play(spec, trace);
             }
             FeatureCounts features = new FeatureCounts();
-            Ended run = features.record(() -> runner.play(branch, trace));
+            Ended run = features.record(() -> runner.play(spec, trace));
             features.hits().keySet().forEach(feature -> reached.add(feature.text()));
             Statistics totals = new Statistics();
             totals.add(run);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.check.Violation;
@@ -10,7 +11,6 @@ import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.settings.ReplayLine;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
@@ -59,7 +59,7 @@ public final class Batch {
     public static BatchReport run(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
         Runs runs = new Runs(simulation, budget, hang, listener);
-        BatchReport report = runs.perform(branchesOf(seeds), Trace::new, threads);
+        BatchReport report = runs.perform(specsOf(seeds), Trace::new, threads);
         if (runs.firstHash == null
                 || report.failures().stream().anyMatch(failure -> failure.hash().isEmpty())) {
             return report;
@@ -82,24 +82,24 @@ public final class Batch {
     public static BatchReport runEach(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
         return new Runs(simulation, budget, hang, listener)
-                .perform(branchesOf(seeds), () -> Trace.withCheckpoints(Fingerprint.EVERY), threads);
+                .perform(specsOf(seeds), () -> Trace.withCheckpoints(Fingerprint.EVERY), threads);
     }
 
     /** Runs one seed once with the given trace, and ends the run if it hangs. */
     public static BatchReport runOnce(
             Simulation simulation, long seed, Budget budget, Trace trace, Duration hang, Listener listener) {
-        return new Runs(simulation, budget, hang, listener).perform(List.of(Branch.ofSeed(seed)), () -> trace, 1);
+        return new Runs(simulation, budget, hang, listener).perform(List.of(RunSpec.ofSeed(seed)), () -> trace, 1);
     }
 
     /** Runs a plan once with the given trace, and ends the run if it hangs. */
     public static BatchReport runOnce(
             Simulation simulation, Plan plan, Budget budget, Trace trace, Duration hang, Listener listener) {
-        return new Runs(simulation, budget, hang, listener).perform(List.of(Branch.replaying(plan)), () -> trace, 1);
+        return new Runs(simulation, budget, hang, listener).perform(List.of(RunSpec.replaying(plan)), () -> trace, 1);
     }
 
-    private static List<Branch> branchesOf(long[] seeds) {
+    private static List<RunSpec> specsOf(long[] seeds) {
         checkArgument(seeds.length > 0, "a batch needs at least one seed");
-        return LongStream.of(seeds).mapToObj(Branch::ofSeed).toList();
+        return LongStream.of(seeds).mapToObj(RunSpec::ofSeed).toList();
     }
 
     /** Connects a simulation and a listener to the {@link Search} that also runs the seeds of JUnit and of the command line. It writes no files. */
@@ -120,8 +120,8 @@ public final class Batch {
             this.listener = listener;
         }
 
-        BatchReport perform(List<Branch> branches, Supplier<Trace> traces, int threads) {
-            new Search(this, RunSource.of(branches), hang, (branch, run) -> {
+        BatchReport perform(List<RunSpec> specs, Supplier<Trace> traces, int threads) {
+            new Search(this, RunSource.of(specs), hang, (spec, run) -> {
                         if (!(run instanceof Ended ended)) {
                             tally.add(null, run.failure());
                             return false;
@@ -138,8 +138,8 @@ public final class Batch {
         }
 
         @Override
-        protected Ended play(Branch branch, Trace trace) {
-            return RunResult.of(Simulator.play(simulation, branch, budget, trace), null);
+        protected Ended play(RunSpec spec, Trace trace) {
+            return RunResult.of(Simulator.play(simulation, spec, budget, trace), null);
         }
 
         @Override

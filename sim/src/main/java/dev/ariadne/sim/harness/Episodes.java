@@ -1,5 +1,7 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
@@ -22,16 +24,16 @@ import java.util.List;
  */
 final class Episodes {
     private final Sim sim;
-    private final Branch branch;
+    private final RunSpec spec;
     private final List<Episode> begun = new ArrayList<>();
     private boolean isCalled;
 
     /** The number of the episode in progress, or 0. It keeps its value when an episode fails. */
     private int current;
 
-    Episodes(Sim sim, Branch branch) {
+    Episodes(Sim sim, RunSpec spec) {
         this.sim = sim;
-        this.branch = branch;
+        this.spec = spec;
     }
 
     int current() {
@@ -55,14 +57,14 @@ final class Episodes {
 
     /** Returns the episodes of the given plan, followed by new ones unless the run is a replay. A new episode has the start time 0. */
     private List<Episode> choose(int count) {
-        List<Episode> episodes = new ArrayList<>(EpisodePlan.of(branch.given()));
+        List<Episode> episodes = new ArrayList<>(EpisodePlan.of(spec.given()));
         checkArgument(
                 lastNumber(episodes) <= count,
                 "The plan runs episode %s, but the test has only %s. Raise the number in sim.episodes, or edit the plan's knob episodes.",
                 lastNumber(episodes),
                 count);
-        episodes.removeIf(episode -> episode.startNanos() > branch.generatesFrom());
-        if (episodes.isEmpty() || !(branch instanceof Branch.Replay)) {
+        episodes.removeIf(episode -> episode.startNanos() > spec.generatesFrom());
+        if (episodes.isEmpty() || !(spec.branch() instanceof Branch.Replay)) {
             for (int number = lastNumber(episodes); number < count; number++) {
                 episodes.add(new Episode(number + 1, 0));
             }
@@ -82,7 +84,7 @@ final class Episodes {
         // A planned time is saved unchanged even if the episode starts later, so that all variants of a plan list the
         // same times.
         begun.add(episode.startNanos() == 0 ? new Episode(episode.number(), start) : episode);
-        sim.simulator.faults.saveKnob(EpisodePlan.KNOB, EpisodePlan.text(begun));
+        sim.simulator.faults.saveKnob(Knob.EPISODES, EpisodePlan.text(begun));
         current = episode.number();
         sim.world().trace().record(start, EventKind.NOTE, 0, 0, 0, "episode " + current + " begins");
         sim.world().beginEpisode(current);

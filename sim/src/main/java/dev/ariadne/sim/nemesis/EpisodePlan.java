@@ -14,7 +14,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 /** Reads and changes the episodes of a plan. The knob {@code episodes} lists each episode's number and start time, as in {@code 3@2000000000,7@9000000000}. */
 @Internal
 public final class EpisodePlan {
-    public static final String KNOB = "episodes";
+    
 
     /** Episodes start at whole seconds, so a moved episode keeps its phase relative to most fixed-rate timers. */
     private static final long GRID_NANOS = 1_000_000_000;
@@ -32,7 +32,7 @@ public final class EpisodePlan {
      * @throws IllegalArgumentException if the knob is malformed
      */
     public static List<Episode> of(Plan plan) {
-        String text = plan.knobs().get(KNOB);
+        String text = plan.knobs().get(Knob.EPISODES.label);
         List<Episode> episodes = new ArrayList<>();
         Episode previous = new Episode(0, 0);
         for (String item : text == null ? new String[0] : text.split(",", -1)) {
@@ -93,7 +93,7 @@ public final class EpisodePlan {
                 free = start - shift;
             }
         }
-        return plan.withKnob(KNOB, text(episodes)).withFaults(faults).withReseeds(reseeds);
+        return plan.withKnob(Knob.EPISODES, text(episodes)).withFaults(faults).withReseeds(reseeds);
     }
 
     private static List<Reseed> reseedsIn(Plan plan, long start, long end) {

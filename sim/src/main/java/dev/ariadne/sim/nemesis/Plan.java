@@ -100,6 +100,24 @@ public record Plan(
         return withKnobs(other);
     }
 
+    /** Returns a copy in which one of the simulator's knobs has the given value. */
+    @Internal
+    public Plan withKnob(Knob knob, String value) {
+        return withKnob(knob.label, value);
+    }
+
+    /** Returns whether the plan has a line for the knob. */
+    @Internal
+    public boolean has(Knob knob) {
+        return knobs.containsKey(knob.label);
+    }
+
+    /** See {@link Knob#valueIn}. */
+    @Internal
+    public String knob(Knob knob) {
+        return knob.valueIn(knobs);
+    }
+
     /** Returns a copy with the given reseeds. */
     public Plan withReseeds(List<Reseed> other) {
         return new Plan(scenario, seed, knobs, faults, operations, other);

@@ -20,7 +20,6 @@ import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +41,7 @@ import org.jspecify.annotations.Nullable;
  * {@code #}, extra spaces and tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
  */
 public final class PlanText {
-    /** The prefix of the knobs that describe the run that saved a plan. They come last, because users do not edit them. */
-    @Internal
-    public static final String SAVED_KNOBS = "saved.";
+    
 
     private static final String HEADER = "ariadne-plan 1";
     private static final String END = "end";
@@ -66,11 +63,11 @@ public final class PlanText {
         text.add("scenario " + plan.scenario());
         text.add("seed " + plan.seed());
         BiConsumer<String, String> knob = (name, value) -> text.add("knob " + name + " " + value);
-        Maps.filterKeys(plan.knobs(), name -> !name.startsWith(SAVED_KNOBS)).forEach(knob);
+        Maps.filterKeys(plan.knobs(), name -> !Knob.isSaved(name)).forEach(knob);
         plan.faults().forEach(timed -> text.add("fault " + timed.at() + " " + FaultText.write(timed.fault())));
         plan.operations().forEach(timed -> text.add("op " + timed.at() + " " + timed.operation()));
         plan.reseeds().forEach(reseed -> text.add("reseed at=" + reseed.at() + " salt=" + reseed.salt()));
-        Maps.filterKeys(plan.knobs(), name -> name.startsWith(SAVED_KNOBS)).forEach(knob);
+        Maps.filterKeys(plan.knobs(), Knob::isSaved).forEach(knob);
         text.add(END);
         return text.toString();
     }

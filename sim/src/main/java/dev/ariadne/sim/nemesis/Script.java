@@ -71,7 +71,7 @@ public record Script(
                 .flatMap(part -> part.lines().stream().map(line -> Map.entry(part.window() + 1, line)))
                 .sorted(Comparator.comparingLong(each -> each.getValue().offset()))
                 .toList();
-        return plan.withKnob(Branch.SERIES_KNOB, Joiner.on(',').join(Lists.transform(all, Map.Entry::getKey)))
+        return plan.withKnob(Knob.SERIES_IN_WINDOWS, Joiner.on(',').join(Lists.transform(all, Map.Entry::getKey)))
                 .withFaults(Lists.transform(
                         all,
                         each -> new TimedFault(
@@ -80,14 +80,14 @@ public record Script(
 
     /** Reverses {@link #writeSeries}. */
     static Script readSeries(Plan plan) {
-        List<String> windows = Splitter.on(',').splitToList(plan.knobs().getOrDefault(Branch.SERIES_KNOB, ""));
+        List<String> windows = Splitter.on(',').splitToList(plan.knob(Knob.SERIES_IN_WINDOWS));
         List<Script> series = new ArrayList<>();
         for (TimedFault line : plan.faults()) {
             Integer window = windows.size() == plan.faults().size() ? Ints.tryParse(windows.get(series.size())) : null;
             checkArgument(
                     window != null && FaultVariants.waitsForStep(line.fault()),
                     "knob %s must list one window for each fault, and each fault must name a step",
-                    Branch.SERIES_KNOB);
+                    Knob.SERIES_IN_WINDOWS.label);
             series.add(new Script(window - 1, Optional.empty(), List.of(new Line(line.at(), "planned", line.fault()))));
         }
         return ofSeries(series);

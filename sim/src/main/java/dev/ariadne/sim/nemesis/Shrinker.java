@@ -2,9 +2,6 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.disk.DiskModel;
-import dev.ariadne.sim.schedule.Scheduling;
-import dev.ariadne.sim.world.Variations;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -140,14 +137,10 @@ public final class Shrinker {
             };
         }
 
-        /**
-         * Returns the knobs that may be removed. The knobs for the file system, for scheduling and for each {@link Choice} always stay, because a plan
-         * without them would run under the rules of older versions.
-         */
+        /** Returns the knobs that may be removed. */
         private static List<String> optionalKnobs(Plan plan) {
             return plan.knobs().keySet().stream()
-                    .filter(name -> !name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB))
-                    .filter(name -> !name.startsWith(Choice.KNOB) && !name.equals(Variations.SYSTEM_CALLS_KNOB))
+                    .filter(name -> !Knob.mustStay(name))
                     .toList();
         }
 

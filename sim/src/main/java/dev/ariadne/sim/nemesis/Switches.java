@@ -34,7 +34,7 @@ public final class Switches {
     public static Plan withOnly(Plan plan, List<TimedFault> switches) {
         List<TimedFault> faults =
                 Stream.concat(switches.stream(), otherFaults(plan).stream()).toList();
-        return plan.withKnob(Scheduling.KNOB, Scheduling.PLANNED.label()).withFaults(faults);
+        return plan.withKnob(Knob.SCHEDULING, Scheduling.PLANNED.label()).withFaults(faults);
     }
 
     /**

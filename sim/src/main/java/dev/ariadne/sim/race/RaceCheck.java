@@ -1,6 +1,5 @@
 package dev.ariadne.sim.race;
 
-import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.GenericCheck;
@@ -17,10 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a run has the detector, and which of its races are harmful. */
 public final class RaceCheck {
-    /** The knob of a run that has the detector. */
-    public static final String KNOB = "race-detector";
-
-    public static final ImmutableMap<String, String> ON = ImmutableMap.of(KNOB, "true");
+    
 
     /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
     public static final int ONE_IN = 5;
@@ -49,18 +45,18 @@ public final class RaceCheck {
         }
     }
 
-    public RaceCheck(Alarms alarms, Map<String, String> knobs, Runnable saveKnob) {
+    /** @param saveKnob gives the detector to the replays of this run */
+public RaceCheck(Alarms alarms, boolean isRequested, Runnable saveKnob) {
         this.alarms = alarms;
         this.saveKnob = saveKnob;
-        boolean hasKnob = Boolean.parseBoolean(knobs.get(KNOB));
-        isSampled = () -> hasKnob;
+        isSampled = () -> isRequested;
     }
 
     /** Names the run's test, and a further condition under which the run has the detector. The condition is evaluated when the first thread starts. */
     public void belongTo(Class<?> test, BooleanSupplier isChosen) {
-        BooleanSupplier hasKnob = isSampled;
+        BooleanSupplier isRequested = isSampled;
         testClass = test;
-        isSampled = () -> hasKnob.getAsBoolean() || isChosen.getAsBoolean();
+        isSampled = () -> isRequested.getAsBoolean() || isChosen.getAsBoolean();
     }
 
     /** Returns the clock of a new thread, or null if the run has no detector. The first thread decides, because the detector must see all threads. */

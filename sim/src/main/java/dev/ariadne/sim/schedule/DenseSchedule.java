@@ -1,10 +1,10 @@
 package dev.ariadne.sim.schedule;
 
-import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
  * inversely proportional to its passes for each operation so far. The chance depends only on this run, so that the run replays alone.
  */
 public final class DenseSchedule {
-    /**
-     * In a plan with a planned schedule, the seed still generates the switches of this many first rounds. A shrinker can then vary one round without
-     * changing the state in which that round begins.
-     */
-    public static final String RANDOM_ROUNDS_KNOB = "random-rounds";
+    
 
     /** A longer hold of a dense run is a stall. */
     public static final long LONGEST_HOLD_NANOS = 16_000_000;
@@ -58,18 +54,12 @@ public final class DenseSchedule {
 
     private final Map<Integer, Integer> librarySites = new TreeMap<>();
 
-    /** @throws IllegalArgumentException if a knob has an invalid value */
-    DenseSchedule(World world, Map<String, String> knobs, boolean isCalmAfterRounds) {
+    /** @param randomRounds the number of first rounds whose switches the seed generates, even in a planned schedule */
+ DenseSchedule(World world, DenseStyle style, OptionalInt randomRounds, boolean isCalmAfterRounds) {
         this.world = world;
         this.isCalmAfterRounds = isCalmAfterRounds;
-        style = DenseStyle.parse(knobs.getOrDefault(DenseStyle.KNOB, ""));
-        String rounds = knobs.get(RANDOM_ROUNDS_KNOB);
-        checkArgument(
-                rounds == null || rounds.matches("\\d{1,9}"),
-                "The knob %s must be a number, but is '%s'.",
-                RANDOM_ROUNDS_KNOB,
-                rounds);
-        randomRounds = rounds == null ? -1 : Integer.parseInt(rounds);
+        this.style = style;
+this.randomRounds = randomRounds.orElse(-1);
         draws = world.draws("schedule.dense");
         holdsPerOperation = 0.25 * (1 << draws.nextInt(4));
     }

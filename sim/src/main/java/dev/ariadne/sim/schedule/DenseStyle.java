@@ -11,14 +11,14 @@ public enum DenseStyle {
     /** Threads are stalled until timers have fired. That is a fault, so operations may fail, but they must end, and the system must recover. */
     STALLS;
 
-    public static final String KNOB = "dense-run";
+    
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** @throws IllegalArgumentException if no style has the label */
-    static DenseStyle parse(String label) {
+    public static DenseStyle parse(String label) {
         return Stream.of(values())
                 .filter(style -> style.label().equals(label))
                 .findFirst()

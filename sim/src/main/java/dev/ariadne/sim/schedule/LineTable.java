@@ -9,10 +9,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,8 +22,7 @@ import java.util.stream.Stream;
  * replay is the same run.
  */
 public final class LineTable {
-    /** The prefix of the knobs that each list one method, as in {@code shop.Till.pay 17:3fa2,18:c01}. */
-    public static final String KNOB = "saved.lines.";
+    
 
     private static final Pattern METHOD = Pattern.compile("(.+)\\.([^.]+) ([\\p{XDigit}:,]+)");
     private static final Pattern LINE = Pattern.compile("(\\d{1,9}):(\\p{XDigit}{1,4})");
@@ -109,15 +106,13 @@ public final class LineTable {
         return hasMovedLines;
     }
 
-    /** Returns the knobs for the saved plan of this run. */
-    public Map<String, String> knobs() {
-        Map<String, String> knobs = new TreeMap<>();
-        classes.values().stream()
+    /** Returns a text for each method that the saved plan of this run lists, as in {@code shop.Till.pay 17:3fa2,18:c01}. */
+    public List<String> methodsToSave() {
+        return classes.values().stream()
                 .flatMap(UserClass::methodsToSave)
                 .distinct()
-                .forEachOrdered(method ->
-                        knobs.put(String.format(Locale.ROOT, "%s%05d", KNOB, knobs.size() + 1), format(method)));
-        return knobs;
+                .map(LineTable::format)
+                .toList();
     }
 
     private static String format(MethodLines method) {

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.schedule;
 
 import java.util.Locale;
-import java.util.Map;
 
 /** The source of a run's thread switches. A plan stores it in a knob. */
 public enum Scheduling {
@@ -15,15 +14,14 @@ public enum Scheduling {
     /** Only the holds and spurious wake-ups that the plan lists. */
     PLANNED;
 
-    public static final String KNOB = "scheduling";
+    
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException if the knob has an unknown value */
-    public static Scheduling of(Map<String, String> knobs) {
-        String label = knobs.getOrDefault(KNOB, LEGACY.label());
+    /** @throws IllegalArgumentException if no constant has the label */
+    public static Scheduling parse(String label) {
         for (Scheduling scheduling : values()) {
             if (scheduling.label().equals(label)) {
                 return scheduling;

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.suite.FaultedTest.Result;
 import dev.ariadne.sim.suite.advice.Oracles;
@@ -98,7 +98,7 @@ final class FaultSweep {
         FaultedTest test = new FaultedTest(target.test, examination.ofBuild.with(List.of(target.test)), settings);
         long seed = settings.seeds.get(0);
         Sweep sweep = Sweep.ofSingleFaults(seed, (step, fault) -> selects(target, round, test.code, step, fault));
-        Branch first = sweep.next(seed).orElseThrow();
+        RunSpec first = sweep.next(seed).orElseThrow();
         Result calm = test.run(first).orElse(null);
         if (calm == null || calm.failure() != null) {
             target.state = target.known.isEmpty() ? State.FAILS_ALONE : target.state;
@@ -108,15 +108,15 @@ final class FaultSweep {
         target.state = target.known.isEmpty() ? State.NO_STEPS : State.HAS_STEPS;
         Oracles oracles = new Oracles(test.code, calm.observed());
         while (sweep.hasTrialsLeft() && !isSpent()) {
-            Branch.Swept branch = sweep.next(seed).orElseThrow();
-            Result result = test.run(branch).orElse(null);
+            RunSpec spec = sweep.next(seed).orElseThrow();
+            Result result = test.run(spec).orElse(null);
             if (result == null) {
                 target.selected.addAll(target.known); // each further run could take the whole time limit again
                 return;
             }
-            sweep.ended(branch, result.survey());
+            sweep.ended(spec, result.survey());
             if (result.observed().hasMetFault()) {
-                String fault = nameOf(branch);
+                String fault = nameOf(spec);
                 target.tried.add(fault);
                 result.alarms(oracles).forEach(alarm -> add(alarm, target, fault, test, result, oracles));
             } else {
@@ -141,8 +141,8 @@ final class FaultSweep {
         return isDue && target.selected.add(atStep);
     }
 
-    private static String nameOf(Branch.Swept branch) {
-        String kind = branch.script().lines().get(0).kind();
+    private static String nameOf(RunSpec spec) {
+        String kind = spec.script().lines().get(0).kind();
         return switch (kind) {
             case "READ_FAILURE" -> "failed read";
             case "WRITE_FAILURE" -> "failed write";
@@ -155,7 +155,7 @@ final class FaultSweep {
         if (findings.computeIfPresent(alarm.group(), (group, earlier) -> earlier.plus(1)) != null) {
             return;
         }
-        boolean replays = test.run(Branch.replaying(result.run().plan())).stream()
+        boolean replays = test.run(RunSpec.replaying(result.run().plan())).stream()
                 .flatMap(again -> again.alarms(oracles).stream())
                 .anyMatch(again -> again.group().equals(alarm.group()));
         if (replays) {

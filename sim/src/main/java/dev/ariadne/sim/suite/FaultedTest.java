@@ -1,11 +1,11 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.search.Survey;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.suite.advice.FaultedRun;
 import dev.ariadne.sim.suite.advice.Oracles;
@@ -40,9 +40,9 @@ final class FaultedTest {
     }
 
     /** Returns nothing if the run has exceeded its real time, or has not reached the test. */
-    Optional<Result> run(Branch branch) {
+    Optional<Result> run(RunSpec spec) {
         latest = null;
-        RunResult result = simulation.runner.run(branch);
+        RunResult result = simulation.runner.run(spec);
         FaultedRun observed = latest;
         if (!(result instanceof Ended run) || observed == null) {
             return Optional.empty();
@@ -61,8 +61,8 @@ final class FaultedTest {
     /** Prints what the oracles say about a plan. An ordinary replay would not show an alarm that leaves the test green. */
     void printAlarms(Plan plan) {
         Optional<Oracles> oracles =
-                run(Branch.replaying(plan.withFaults(List.of()))).map(calm -> new Oracles(code, calm.observed));
-        Result result = run(Branch.replaying(plan)).orElse(null);
+                run(RunSpec.replaying(plan.withFaults(List.of()))).map(calm -> new Oracles(code, calm.observed));
+        Result result = run(RunSpec.replaying(plan)).orElse(null);
         if (oracles.isEmpty() || result == null) {
             return;
         }

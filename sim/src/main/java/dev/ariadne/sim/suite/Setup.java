@@ -1,11 +1,8 @@
 package dev.ariadne.sim.suite;
 
-import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.world.Variation;
 import java.util.List;
 
 /** The input of a run, apart from its seed. Setups are compared by identity, because their lists of tests can be long. */
@@ -47,11 +44,10 @@ final class Setup {
     }
 
     /** Many tests get only one varied run, so that run has all variations. */
-    Branch runOf(long seed) {
-        Branch run = Branch.ofSeed(seed);
+    RunSpec runOf(long seed) {
+        RunSpec run = RunSpec.ofSeed(seed);
         return isVaried
-                ? run.withKnobs(
-                        Maps.toMap(Lists.transform(List.of(Variation.values()), each -> each.knob), knob -> "true"))
+                ? run.withAllVariations()
                 : run;
     }
 }

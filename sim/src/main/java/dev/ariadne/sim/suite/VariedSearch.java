@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.batch.Diagnoser;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
@@ -9,7 +10,6 @@ import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.suite.summary.Outcome;
 import dev.ariadne.sim.world.Variation;
-import dev.ariadne.sim.world.Variations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -77,7 +77,7 @@ final class VariedSearch {
             Set<String> reached = new HashSet<>(Set.of(remaining.get(0).group()));
             simulation.runSeeds(List.of(seed), run -> {
                 switchesAtFiles |= run instanceof RunResult.Ended
-                        && Variations.in(run.plan().knobs()).contains(Variation.FILE_SWITCHES);
+                        && RunSpec.variationsUsedIn(run.plan()).contains(Variation.FILE_SWITCHES);
                 for (Attempt attempt : simulation.attemptsOf(run)) {
                     reached.add(attempt.test().group());
                     if (attempt.failure() != null && !attempt.hasObstacle() && isOpen(attempt.test())) {
@@ -112,7 +112,7 @@ final class VariedSearch {
                 .until(settings.deadline)
                 .ofBatch(run);
         String reason = failed.headline() + ". "
-                + describe(Variations.in(SavedPlans.of(diagnosis.failed()).knobs()));
+                + describe(RunSpec.variationsUsedIn(SavedPlans.of(diagnosis.failed())));
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
         Outcome outcome = settings.isStrict ? Outcome.SEED : Outcome.PASSED;
         return Optional.of(FailureAnalysis.verdict(outcome, reason, failed, simulation, diagnosis, report));

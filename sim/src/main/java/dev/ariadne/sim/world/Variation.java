@@ -29,14 +29,16 @@ public enum Variation {
     SAME_PID("same-pid", "all processes have the same process ID, as they do in containers"),
     UPTIME("uptime", "System.nanoTime() begins anew when a machine boots");
 
-    /** Saved plans contain this name, and it determines the random numbers. */
+    public static final String KNOB_PREFIX = "vary.";
+
+/** Saved plans contain this name, and it determines the random numbers. */
     public final String knob;
 
     /** Completes the sentence "The run fails only if". */
     public final String condition;
 
     Variation(String name, String condition) {
-        knob = Variations.KNOB + "." + name;
+        knob = KNOB_PREFIX + name;
         this.condition = condition;
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +10,6 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.world.Trace;
@@ -60,8 +60,8 @@ class VariedMachinesTest {
 
     /** Returns the values that the replay of a varied run has seen. */
     private List<Long> varied(Variation variation, Simulation simulation) {
-        Branch branch = Branch.ofSeed(1).withKnobs(Map.of(variation.knob, "true"));
-        Sim run = Simulator.play(simulation, branch, Budget.USUAL, new Trace());
+        RunSpec spec = RunSpec.ofSeed(1).withKnobs(Map.of(variation.knob, "true"));
+        Sim run = Simulator.play(simulation, spec, Budget.USUAL, new Trace());
         assertThat(run.violation()).isNull();
         seen.clear();
         assertThat(Plays.hash(Plays.replay(run.plan(), simulation))).isEqualTo(Plays.hash(run));

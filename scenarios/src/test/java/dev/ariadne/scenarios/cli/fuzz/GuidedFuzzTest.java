@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,7 +16,6 @@ import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Options;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -51,7 +51,7 @@ class GuidedFuzzTest {
     @Tag("live")
     void continuation_of_a_scenario_keeps_the_earlier_trace_and_has_other_faults() {
         Plan parent = Scenario.CRASHES.plan(1);
-        Plan child = Scenario.CRASHES.plan(Branch.of(parent, new Reseed(MIDDLE, 1)));
+        Plan child = Scenario.CRASHES.plan(RunSpec.continuing(parent, new Reseed(MIDDLE, 1)));
         assertThat(child.faults()).isNotEqualTo(parent.faults()).anyMatch(fault -> fault.at() > MIDDLE);
         List<String> before = trace(parent);
         List<String> after = trace(child);
@@ -133,11 +133,11 @@ class GuidedFuzzTest {
         List<Ended> runs = new ArrayList<>();
         Runner firstThree = new Runner(new OutputFolder("crashes"), Reproduction.of(List.of()), Options.UNLIMITED) {
             @Override
-            protected Ended play(Branch branch, Trace trace) {
+            protected Ended play(RunSpec spec, Trace trace) {
                 if (runs.size() == 3) {
                     throw new CancellationException();
                 }
-                runs.add(((ScenarioRunner) runner).play(branch, trace));
+                runs.add(((ScenarioRunner) runner).play(spec, trace));
                 return runs.get(runs.size() - 1);
             }
         };

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.Finding;
@@ -22,7 +23,6 @@ import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Quantities;
@@ -122,10 +122,10 @@ public final class BatchResults {
      *
      * @param isAdditional whether the run comes in addition to the seeds, so that it counts in the totals only if it fails the test
      */
-    Optional<Finding> add(Branch branch, RunResult run, boolean isAdditional) {
-        Optional<Finding> failure = findings.add(branch, run);
+    Optional<Finding> add(RunSpec spec, RunResult run, boolean isAdditional) {
+        Optional<Finding> failure = findings.add(spec, run);
         Sim sim = run instanceof Ended ended ? ended.sim() : null;
-        coverage.addSchedule(branch, run);
+        coverage.addSchedule(spec, run);
         races.add(run);
         if (sim != null && !(run instanceof Skipped)) {
             tolerated.add(RunId.of(run), sim);
@@ -140,10 +140,10 @@ public final class BatchResults {
         completeRuns += findings.acceptance.isComplete(run) ? 1 : 0;
         seedsRun += isAdditional ? 0 : 1;
         if (failure.isPresent() && run.given() != null) {
-            String ofOthers = branch.isDense() || branch.hasRaces() || branch.searchesDataRaces()
+            String ofOthers = spec.isDense() || spec.hasRaces() || spec.searchesDataRaces()
                     ? " of the search for races"
                     : WITH_PLAN;
-            failedSources.add(branch instanceof Branch.Swept ? " of the sweep" : ofOthers);
+            failedSources.add(spec.isSwept() ? " of the sweep" : ofOthers);
         }
         statistics.add(run, failure.isPresent());
         tally.add(sim, failure.isPresent() ? run.failure() : null);
@@ -156,7 +156,7 @@ public final class BatchResults {
         sampled += run.given() == null && !selection.regressions().contains(run.seed()) ? 1 : 0;
         if (sim != null) {
             suitsSweep |= SweepRuns.suits(sim);
-            coverage.add(sim, branch.generatesFaults() || branch instanceof Branch.Swept);
+            coverage.add(sim, spec.generatesFaults() || spec.isSwept());
         }
         return failure;
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
@@ -17,7 +18,6 @@ import dev.ariadne.sim.engine.search.source.SavedFindings;
 import dev.ariadne.sim.engine.search.source.Scheduler;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.text.Quantities;
 import java.util.List;
@@ -105,7 +105,7 @@ final class BatchSearch {
     }
 
     /** The warm-up is the first run of the search. If it hangs, the search repeats it, because loading the classes may have taken the time. */
-    private void warmUp(Branch first) {
+    private void warmUp(RunSpec first) {
         runner.warmUp(
                 first,
                 sources.newTrace(),
@@ -130,22 +130,22 @@ final class BatchSearch {
     }
 
     /** Records a run, and returns whether the search continues. */
-    private boolean ended(Branch branch, RunResult run) {
+    private boolean ended(RunSpec spec, RunResult run) {
         Scheduler.Source source = sources.scheduler.sourceOfOldestRun();
-        if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(branch.given(), run)) {
+        if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(spec.given(), run)) {
             results.remarks.add("warning: The failing plan of seed " + run.seed()
                     + " from an earlier job was dropped, because the test now permits fewer faults. To replay it: "
                     + runner.command(run, null));
         } else {
-            add(branch, run, source.isAdditional());
+            add(spec, run, source.isAdditional());
         }
         return !isStopped && !runner.needsIsolation();
     }
 
-    private void add(Branch branch, RunResult run, boolean isAdditional) {
-        Finding failure = results.add(branch, run, isAdditional).orElse(null);
+    private void add(RunSpec spec, RunResult run, boolean isAdditional) {
+        Finding failure = results.add(spec, run, isAdditional).orElse(null);
         if (version != null) {
-            version.add(branch, run);
+            version.add(spec, run);
         }
         if (failure != null || !isAdditional) {
             hasResult = true;
@@ -168,11 +168,11 @@ final class BatchSearch {
 
     /** Repeats each run that had several failures, so that each of them ends one run and can get a report. */
     private void isolateFurtherFailures() {
-        List<Branch> runs = results.findings.inOrderOfRuns(Severity.FAILURE).stream()
+        List<RunSpec> runs = results.findings.inOrderOfRuns(Severity.FAILURE).stream()
                 .flatMap(finding -> finding.ownRun().stream())
                 .toList();
-        new Search(runner, RunSource.of(runs), runner.hang, (branch, run) -> {
-                    add(branch, run, /* isAdditional= */ true);
+        new Search(runner, RunSource.of(runs), runner.hang, (spec, run) -> {
+                    add(spec, run, /* isAdditional= */ true);
                     return stop.permitsFailures();
                 })
                 .revising(results.findings.acceptance::revise)
@@ -192,7 +192,7 @@ final class BatchSearch {
         RunResult again = runner.withPurpose("check of determinism", () -> runner.run(first.seed(), first.given()));
         results.repetition = again;
         if (first.equals(results.warmUp) && first.failure() == null && again.failure() != null) {
-            add(Branch.ofSeed(again.seed()), again, /* isAdditional= */ true);
+            add(RunSpec.ofSeed(again.seed()), again, /* isAdditional= */ true);
         }
     }
 

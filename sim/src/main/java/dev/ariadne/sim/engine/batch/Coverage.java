@@ -1,12 +1,12 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.OperationCounts;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.RecordedCounts;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +37,12 @@ final class Coverage {
     private int passedDataRaceRuns;
 
     /** Counts a run that has searched the thread schedules, and ignores any other run. */
-    void addSchedule(Branch branch, RunResult run) {
-        if (branch.isDense()) {
+    void addSchedule(RunSpec spec, RunResult run) {
+        if (spec.isDense()) {
             denseRuns++;
             failedDenseRuns += run.failure() == null ? 0 : 1;
             stalls += run instanceof Ended ended ? ended.stalls() : 0;
-        } else if (branch.searchesDataRaces() && run.hasPassed()) {
+        } else if (spec.searchesDataRaces() && run.hasPassed()) {
             passedDataRaceRuns++;
         }
     }

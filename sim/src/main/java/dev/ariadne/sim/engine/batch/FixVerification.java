@@ -1,5 +1,7 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.check.PassedFinding;
@@ -21,7 +23,6 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -29,7 +30,6 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.race.Race;
-import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Draws;
@@ -98,7 +98,7 @@ final class FixVerification {
                 options,
                 new SeedBatch.Settings(
                         declared.from(),
-                        Math.max(declared.seeds(), 2 * number(KeptPlans.RUNS_KNOB)),
+                        Math.max(declared.seeds(), 2 * number(Knob.SAVED_BATCH_RUNS)),
                         declared.regressions(),
                         declared.sweep(),
                         declared.guided(),
@@ -107,9 +107,9 @@ final class FixVerification {
                 acceptance);
     }
 
-    private long number(String knob) {
+    private long number(Knob knob) {
         Long value =
-                Longs.tryParse(named.knobs().getOrDefault(knob, given.knobs().getOrDefault(knob, "")));
+                Longs.tryParse((named.has(knob) ? named : given).knob(knob));
         return value == null ? 0 : Longs.constrainToRange(value, 0, SEEDS_MAX);
     }
 
@@ -169,14 +169,14 @@ final class FixVerification {
 
     private RunResult run(Plan replayed) {
         RunResult run = acceptance.run(
-                runner, detecting(Branch.replaying(replayed)), () -> Trace.withCheckpoints(Fingerprint.EVERY));
+                runner, detecting(RunSpec.replaying(replayed)), () -> Trace.withCheckpoints(Fingerprint.EVERY));
         races.add(run);
         return run;
     }
 
     /** A run without knobs is a bare seed or a handwritten plan, and a knob would change how it is replayed. */
-    private static Branch detecting(Branch run) {
-        return run.given().knobs().isEmpty() ? run : run.withKnobs(RaceCheck.ON);
+    private static RunSpec detecting(RunSpec run) {
+        return run.given().knobs().isEmpty() ? run : run.withRaceDetector();
     }
 
     /** A remaining race can cause the failure through a stale read, which no run simulates. A harmful race may explain any failure that needs no fault. */
@@ -184,7 +184,7 @@ final class FixVerification {
         races.addAll(batch.outcome().races);
         Predicate<Race> isOnData = kept.isOnDataOf(named, options);
         boolean mayBeRace =
-                Switches.otherFaults(given).isEmpty() || Branch.replaying(given).searchesDataRaces();
+                Switches.otherFaults(given).isEmpty() || RunSpec.replaying(given).searchesDataRaces();
         List<String> lines = races.describe(each -> isOnData.test(each.race()) || (mayBeRace && each.isHarmful()));
         if (!lines.isEmpty()) {
             lines.add(
@@ -294,7 +294,7 @@ final class FixVerification {
         // A switch stays in the plan, because some sites exist only in a run whose plan names such a site.
         Plan others = Switches.isSwitch(line) ? plan : replacing(line, List.of());
         Sim survey = requirePass(
-                acceptance.run(runner, Branch.replaying(others), () -> new Trace().withSteps()),
+                acceptance.run(runner, RunSpec.replaying(others), () -> new Trace().withSteps()),
                 "the test fails with fewer faults than the plan has");
         List<TimedFault> neighbours =
                 Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList();
@@ -302,7 +302,7 @@ final class FixVerification {
         Iterator<TimedFault> inOrder = neighbours.iterator();
         runAll(
                 "2 of 6 (neighbouring steps)",
-                Lists.transform(neighbours, other -> Branch.replaying(replacing(line, List.of(other)))),
+                Lists.transform(neighbours, other -> RunSpec.replaying(replacing(line, List.of(other)))),
                 "the plan passes, but the same " + (Switches.isSwitch(line) ? "thread switch" : "fault")
                         + " at a neighbouring step fails",
                 run -> {
@@ -328,12 +328,12 @@ final class FixVerification {
                         .findFirst()
                         .orElse(0)
                 + 1;
-        Plan random = Scheduling.of(plan.knobs()) == Scheduling.PLANNED
-                ? plan.withKnob(Scheduling.KNOB, Scheduling.RANDOM.label())
+        Plan random = Scheduling.parse(plan.knob(Knob.SCHEDULING)) == Scheduling.PLANNED
+                ? plan.withKnob(Knob.SCHEDULING, Scheduling.RANDOM.label())
                 : plan;
-        List<Branch> runs = new ArrayList<>();
+        List<RunSpec> runs = new ArrayList<>();
         for (int salt = 1; salt <= RESEEDS; salt++) {
-            runs.add(Branch.replaying(random.withReseeds(Stream.concat(
+            runs.add(RunSpec.replaying(random.withReseeds(Stream.concat(
                             plan.reseeds().stream().filter(earlier -> earlier.at() < from),
                             Stream.of(new Reseed(from, salt)))
                     .toList())));
@@ -348,11 +348,11 @@ final class FixVerification {
 
     private void tryRepetitions(Sim replay) {
         Draws draws = Draws.of(plan.seed(), "verify");
-        List<Branch> runs = new ArrayList<>();
+        List<RunSpec> runs = new ArrayList<>();
         for (int i = 0; i < REPEATING_RUNS; i++) {
             List<TimedFault> copies = Neighbours.repetitions(replay.nemesis().history(), draws);
             if (!copies.isEmpty()) {
-                runs.add(Branch.replaying(plan.withSortedFaults(
+                runs.add(RunSpec.replaying(plan.withSortedFaults(
                         Stream.concat(plan.faults().stream(), copies.stream()).toList())));
             }
         }
@@ -367,18 +367,18 @@ final class FixVerification {
     }
 
     private void tryNewSeeds() {
-        long count = number(KeptPlans.SEEDS_KNOB);
+        long count = number(Knob.SAVED_RANDOM_SEEDS);
         if (count > 0) {
             runAll(
                     "5 of 6 (new seeds)",
-                    Lists.transform(Seeds.range(FIRST_NEW_SEED, count), Branch::ofSeed),
+                    Lists.transform(Seeds.range(FIRST_NEW_SEED, count), RunSpec::ofSeed),
                     "the plan passes, but a new seed fails",
                     run -> {});
             passed.add(Quantities.count(count, "new random seed"));
         }
     }
 
-    private void runAll(String part, List<Branch> runs, String ifFailed, Consumer<Sim> onPass) {
+    private void runAll(String part, List<RunSpec> runs, String ifFailed, Consumer<Sim> onPass) {
         requireTime();
         List<RunResult> failed = new ArrayList<>();
         ProgressLine progress = runner.progress(runs.size());
@@ -416,7 +416,7 @@ final class FixVerification {
                 .until(deadline)
                 .ofBatch(run);
         throw FailureReport.publish(
-                        kept.addTo(diagnosis, number(KeptPlans.SEEDS_KNOB), number(KeptPlans.RUNS_KNOB)), runner)
+                        kept.addTo(diagnosis, number(Knob.SAVED_RANDOM_SEEDS), number(Knob.SAVED_BATCH_RUNS)), runner)
                 .withLine(0, verdict(ifFailed, obstacle));
     }
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.Knob;
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -25,14 +26,7 @@ import java.util.stream.Stream;
 
 /** Keeps the plans for {@link FixVerification} beside the folders of the tests, because each batch empties its own folder. */
 public final class KeptPlans {
-    /** The number of random seeds that would probably show the failure again. */
-    static final String SEEDS_KNOB = PlanText.SAVED_KNOBS + "random-seeds";
-
-    /** The number of runs of the batch that found the failure. */
-    static final String RUNS_KNOB = PlanText.SAVED_KNOBS + "batch-runs";
-
-    /** The names of the variables at which the failure needs a thread switch. */
-    private static final String DATA_KNOB = PlanText.SAVED_KNOBS + "racing-data";
+    
 
     static final String LABEL = "Verify";
 
@@ -51,11 +45,11 @@ public final class KeptPlans {
             return diagnosis;
         }
         Plan plan = SavedPlans.of(diagnosis.failed())
-                .withKnob(SEEDS_KNOB, Long.toString(randomSeeds))
-                .withKnob(RUNS_KNOB, Long.toString(batchRuns));
+                .withKnob(Knob.SAVED_RANDOM_SEEDS, Long.toString(randomSeeds))
+                .withKnob(Knob.SAVED_BATCH_RUNS, Long.toString(batchRuns));
         String data = diagnosis.conclusion().switches().map(KeptPlans::dataOf).orElse("");
         return diagnosis.withField(
-                LABEL, command(write(diagnosis.stem(), data.isEmpty() ? plan : plan.withKnob(DATA_KNOB, data))));
+                LABEL, command(write(diagnosis.stem(), data.isEmpty() ? plan : plan.withKnob(Knob.SAVED_RACING_DATA, data))));
     }
 
     /** Lists the targets of the decisive hold, and of the steps that conflict with it. The other holds only arrange the threads. */
@@ -79,7 +73,7 @@ public final class KeptPlans {
         List<String> names = Stream.concat(Stream.of(given), keptLike(given, options))
                 .flatMap(plan -> Splitter.on(',')
                         .omitEmptyStrings()
-                        .splitToStream(plan.knobs().getOrDefault(DATA_KNOB, "")))
+                        .splitToStream(plan.knob(Knob.SAVED_RACING_DATA)))
                 .toList();
         return race -> names.contains(race.fieldName().replaceAll("\\W", "_"))
                 || (race.isOnArray() && names.contains("an_array_element"));

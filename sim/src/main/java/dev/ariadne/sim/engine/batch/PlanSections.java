@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.cause.ListedFault;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.run.FailureKind;
@@ -14,7 +15,6 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
@@ -98,7 +98,7 @@ record PlanSections(
                 lines.add("It has " + Quantities.count(failed.stalls(), "stall")
                         + ". A stall is a fault that holds one thread until a timer has fired.");
             }
-            int earlier = Integer.parseInt(sim.plan().knobs().getOrDefault(DenseSchedule.RANDOM_ROUNDS_KNOB, "0"));
+            int earlier = RunSpec.replaying(sim.plan()).randomRounds().orElse(0);
             if (earlier > 0) {
                 lines.add("The report shows the thread switches of round " + (earlier + 1)
                         + ". The seed generates those of the earlier rounds.");

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
@@ -13,7 +14,6 @@ import dev.ariadne.sim.engine.search.SweepProgress;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.loading.ClassPath;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +84,7 @@ final class ProgramVersion {
     }
 
     /** Adds the programs that a run has started from files outside the test's class path. */
-    void add(Branch branch, RunResult run) {
+    void add(RunSpec spec, RunResult run) {
         for (Path file : run instanceof Ended ended
                 ? Simulator.of(ended.sim()).inventory().files()
                 : Set.<Path>of()) {
@@ -92,11 +92,9 @@ final class ProgramVersion {
                 progress.dependsOn(checksums.computeIfAbsent(file, this::checksumOf));
             }
         }
-        if (branch instanceof Branch.Swept swept
-                && swept.script().size() == 0
-                && Branch.SWEEP_KNOBS.containsAll(branch.given().knobs().keySet())) {
+        if (spec.isUnchangedRecording()) {
             progress.calmRunEnded(
-                    run.seed() + String.join("", branch.given().knobs().keySet()),
+                    run.seed() + String.join("", spec.given().knobs().keySet()),
                     run.trace().hashText());
         }
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.ariadne.sim.engine.finding.Findings;
@@ -109,10 +110,10 @@ final class Sources {
     }
 
     /** Gives some runs of the sweep and some runs without faults the detector of data races. The runner samples the random seeds. */
-    private Branch sample(Branch run) {
-        boolean isDue = runsOfKind.add(run.getClass(), 1) % RaceCheck.ONE_IN == 0 || run.searchesDataRaces();
-        return detectsRaces && isDue && (run instanceof Branch.Swept || run instanceof Branch.Calm)
-                ? run.withKnobs(RaceCheck.ON)
+    private RunSpec sample(RunSpec run) {
+        boolean isDue = runsOfKind.add(run.branch().getClass(), 1) % RaceCheck.ONE_IN == 0 || run.searchesDataRaces();
+        return detectsRaces && isDue && (run.isSwept() || run.branch() instanceof Branch.Calm)
+                ? run.withRaceDetector()
                 : run;
     }
 

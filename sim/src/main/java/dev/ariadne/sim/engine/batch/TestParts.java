@@ -1,8 +1,7 @@
 package dev.ariadne.sim.engine.batch;
 
-import com.google.common.collect.Maps;
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.io.Files;
-import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.finding.Acceptance;
@@ -45,7 +44,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -169,18 +167,17 @@ public final class TestParts {
         String stem = "plan-" + name.replaceFirst("\\.plan$", "").replaceAll("[^\\w.-]", "_");
         Acceptance acceptance = Acceptance.ofReplay(runner, options, SavedPlans.withoutSavedKnobs(plan));
         if (!acceptance.isEmpty()) {
-            Branch branch = Branch.replaying(plan);
-            RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, branch, Trace::new))
+            RunSpec spec = RunSpec.replaying(plan);
+            RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, spec, Trace::new))
                     .later();
             if (acceptance.acceptsFailureOf(run)) {
                 System.out.println("warning: " + folder.test() + ": the plan " + name + " ends at an accepted finding: "
                         + run.headline());
                 return;
             }
-            Map<String, String> known = run instanceof Ended ? run.plan().knobs() : Map.of();
-            plan = new Branch.Replay(plan)
-                    .withKnobs(Maps.filterKeys(known, knob -> knob.startsWith(KnownFindings.KNOB)))
-                    .given();
+            if (run instanceof Ended) {
+plan = new RunSpec(plan, new Branch.Replay()).withKnobs(RunSpec.replaying(run.plan()).known().knobs()).given();
+}
         }
         replay(
                 plan.seed(),

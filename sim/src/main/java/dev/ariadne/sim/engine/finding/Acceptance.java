@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.finding;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.engine.run.FailureKind;
@@ -10,7 +11,6 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
@@ -104,8 +104,8 @@ public final class Acceptance {
     }
 
     /** Returns the run to perform instead of one that has ended at an accepted finding, or has passed a finding that is not accepted. */
-    public Optional<Branch> revise(Branch branch, RunResult run) {
-        Map<String, String> knobs = new TreeMap<>(branch.given().knobs());
+    public Optional<RunSpec> revise(RunSpec spec, RunResult run) {
+        Map<String, String> knobs = new TreeMap<>(spec.given().knobs());
         if (isEmpty() && !knobs.containsValue(KnownFindings.ACCEPTED)) {
             return Optional.empty();
         }
@@ -125,13 +125,13 @@ public final class Acceptance {
                         .ifPresent(knob -> knobs.putIfAbsent(knob, KnownFindings.ACCEPTED));
             }
         }
-        return knobs.equals(branch.given().knobs()) ? Optional.empty() : Optional.of(branch.withKnobs(knobs));
+        return knobs.equals(spec.given().knobs()) ? Optional.empty() : Optional.of(spec.withKnobs(knobs));
     }
 
     /** Performs one run, which continues past the accepted findings wherever it can. */
-    public RunResult run(Runner runner, Branch branch, Supplier<Trace> traces) {
+    public RunResult run(Runner runner, RunSpec spec, Supplier<Trace> traces) {
         List<RunResult> results = new ArrayList<>();
-        Search.of(runner, List.of(branch), results::add).revising(this::revise).run(1, traces);
+        Search.of(runner, List.of(spec), results::add).revising(this::revise).run(1, traces);
         return results.get(0);
     }
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.finding;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.check.Severity;
@@ -8,7 +9,6 @@ import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SavedPlans;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ public final class Finding {
     private final @Nullable RunResult failed;
 
     /** The first run, if another failure has ended it. */
-    private final @Nullable Branch shared;
+    private final @Nullable RunSpec shared;
 
     private final List<Long> seeds = new ArrayList<>();
     private int runs;
@@ -50,17 +50,17 @@ public final class Finding {
     private boolean alwaysFollowsFault = true;
 
     /** @param isFurther whether this finding would have failed the run, if the run had no other failure */
-    Finding(FindingId id, Severity severity, Occurrence first, Branch branch, RunResult result, boolean isFurther) {
+    Finding(FindingId id, Severity severity, Occurrence first, RunSpec spec, RunResult result, boolean isFurther) {
         this.id = id;
         this.severity = severity;
         this.first = first;
         run = new RunId(
                 result.seed(),
                 result.given() == null ? null : SavedPlans.of(result).withKnob(FindingId.KNOB, id.toString()));
-        origins = branch.origins();
+        origins = spec.origins();
         planForNextJob = SavedPlans.forNextJob(result);
         failed = first.passed() == null && !isFurther ? result : null;
-        shared = isFurther ? branch : null;
+        shared = isFurther ? spec : null;
     }
 
     void add(Occurrence occurrence, RunResult result) {
@@ -78,10 +78,10 @@ public final class Finding {
     }
 
     /** Returns a variant of the first run that ends with this finding, if the finding needs one and the run can continue that far. */
-    public Optional<Branch> ownRun() {
+    public Optional<RunSpec> ownRun() {
         return Optional.ofNullable(shared)
-                .flatMap(branch -> first.knobOfStrictWarning()
-                        .map(knob -> branch.withKnobs(ImmutableMap.of(knob, KnownFindings.REJECTED))));
+                .flatMap(spec -> first.knobOfStrictWarning()
+                        .map(knob -> spec.withKnobs(ImmutableMap.of(knob, KnownFindings.REJECTED))));
     }
 
     /** Returns the first run of a finding that has ended that run. */

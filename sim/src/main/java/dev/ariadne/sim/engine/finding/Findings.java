@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.finding;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -10,7 +11,6 @@ import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
-import dev.ariadne.sim.nemesis.Branch;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class Findings {
     }
 
     /** Adds a run, and returns its finding if the run fails the test. */
-    public Optional<Finding> add(Branch branch, RunResult run) {
+    public Optional<Finding> add(RunSpec spec, RunResult run) {
         Set<FindingId> seen = new LinkedHashSet<>();
         Finding failure = null;
         for (Occurrence occurrence : Occurrence.allOf(run)) {
@@ -50,10 +50,10 @@ public final class Findings {
             Severity severity = isAccepted
                     ? Severity.ACCEPTED
                     : wouldFail
-                            ? Severity.ofFailedRun(branch.isHarsh(), isStrict)
+                            ? Severity.ofFailedRun(spec.isHarsh(), isStrict)
                             : occurrence.is(Kind.QUESTION) ? Severity.QUESTION : Severity.WARNING;
             boolean isFurther = wouldFail && failure != null && !isAccepted;
-            Finding finding = add(occurrence, severity, branch, run, isFurther);
+            Finding finding = add(occurrence, severity, spec, run, isFurther);
             if (occurrence.passed() == null && !isFurther) {
                 failure = isAccepted ? failure : finding;
                 Acceptance.knobOf(run, finding.id).ifPresent(knobs.get(severity)::add);
@@ -73,13 +73,13 @@ public final class Findings {
                                 && occurrence.warning().isEmpty());
     }
 
-    private Finding add(Occurrence occurrence, Severity severity, Branch branch, RunResult run, boolean isFurther) {
+    private Finding add(Occurrence occurrence, Severity severity, RunSpec spec, RunResult run, boolean isFurther) {
         FindingId id = idOf(occurrence);
         Finding finding = all.get(id);
         if (finding == null
                 || severity.compareTo(finding.severity) < 0
                 || (severity == finding.severity && finding.lacksOwnRun() && !isFurther)) {
-            finding = new Finding(id, severity, occurrence, branch, run, isFurther);
+            finding = new Finding(id, severity, occurrence, spec, run, isFurther);
             all.put(id, finding);
         }
         if (severity == finding.severity && isFurther == finding.lacksOwnRun()) {
@@ -105,16 +105,16 @@ public final class Findings {
      *
      * @param isExact whether the run should stay as it is, so that it continues only past the accepted findings
      */
-    public Branch continuePastKnown(Branch branch, boolean isExact) {
+    public RunSpec continuePastKnown(RunSpec spec, boolean isExact) {
         Map<String, String> known = new TreeMap<>();
         knobs.get(Severity.ACCEPTED).forEach(knob -> known.put(knob, KnownFindings.ACCEPTED));
         if (!isExact) {
             knobs.get(Severity.FAILURE).forEach(knob -> known.put(knob, "true"));
         }
-        if (!isExact && branch.isHarsh()) {
+        if (!isExact && spec.isHarsh()) {
             knobs.get(Severity.WARNING).forEach(knob -> known.put(knob, "true"));
         }
-        return known.isEmpty() ? branch : branch.withKnobs(known);
+        return known.isEmpty() ? spec : spec.withKnobs(known);
     }
 
     /** Returns the findings, the most serious first, and otherwise in the order of their first runs. */

@@ -1,12 +1,11 @@
 package dev.ariadne.sim.engine.finding;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.schedule.DenseStyle;
-import dev.ariadne.sim.world.Variations;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +25,11 @@ public record RunId(long seed, @Nullable Plan plan) {
     }
 
     private boolean isDense() {
-        return plan != null && plan.knobs().containsKey(DenseStyle.KNOB);
+        return plan != null && RunSpec.replaying(plan).isDense();
     }
 
     public String name() {
-        boolean isVaried = plan != null && !Variations.in(plan.knobs()).isEmpty();
+        boolean isVaried = plan != null && !RunSpec.variationsUsedIn(plan).isEmpty();
         return (isDense() ? "dense run " : isVaried ? "varied run " : "seed ") + seed;
     }
 

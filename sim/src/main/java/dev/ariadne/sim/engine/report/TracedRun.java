@@ -1,7 +1,6 @@
 package dev.ariadne.sim.engine.report;
 
-import dev.ariadne.sim.check.KnownFindings;
-import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.engine.run.DebuggedJvm;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -11,21 +10,14 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.TraceFile;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Choice;
-import dev.ariadne.sim.nemesis.EpisodePlan;
-import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.race.RaceCheck;
-import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.text.Abbreviation;
-import dev.ariadne.sim.workload.load.Reference;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;
-import dev.ariadne.sim.world.Variations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -157,21 +149,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
             all.add("file system " + sim.diskModel().label());
         }
         sim.plan().knobs().forEach((name, value) -> {
-            if (!List.of(
-                                    DiskModel.KNOB,
-                                    Variations.SYSTEM_CALLS_KNOB,
-                                    Scheduling.KNOB,
-                                    RaceCheck.KNOB,
-                                    EpisodePlan.KNOB,
-                                    FaultWindow.OVERRUN_KNOB,
-                                    FaultWindow.EXTENDED_KNOB)
-                            .contains(name)
-                    && !name.startsWith(Reference.KNOB)
-                    && !name.startsWith(Choice.KNOB)
-                    && !Variations.isKnob(name)
-                    && !name.startsWith(PlanText.SAVED_KNOBS)
-                    && !name.startsWith(KnownFindings.KNOB)
-                    && !name.matches("startup\\d+\\.end")) {
+            if (Knob.isReported(name)) {
                 all.add(name + "=" + value);
             }
         });

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.nemesis.Knob;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -11,7 +12,6 @@ import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +33,7 @@ public record FindingId(String place, String evidence) {
     public static final Pattern FORMAT = Pattern.compile("[0-9a-f]{6}-(?:[0-9a-f]{4}|\\*)");
 
     /** The knob with which a saved plan names the finding that it shows. */
-    public static final String KNOB = PlanText.SAVED_KNOBS + "finding";
+    public static final String KNOB = Knob.SAVED_FINDING.label;
 
     /** An alarm without a stack is located by this many words of its message. */
     private static final int OPENING_WORDS = 5;

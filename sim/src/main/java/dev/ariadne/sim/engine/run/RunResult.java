@@ -1,5 +1,7 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.Violation;
@@ -8,10 +10,8 @@ import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.DiskCallLog;
-import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
@@ -59,7 +59,7 @@ public sealed interface RunResult {
                     sim().world().now(),
                     simulator.inventory(),
                     // Episodes already share one boot among many fault windows.
-                    plan().knobs().containsKey(EpisodePlan.KNOB) ? Costs.UNKNOWN : simulator.costs());
+                    plan().has(Knob.EPISODES) ? Costs.UNKNOWN : simulator.costs());
         }
 
         default long stalls() {
@@ -117,15 +117,15 @@ public sealed interface RunResult {
     }
 
     /** Returns the result of a run that hung; see {@link dev.ariadne.sim.harness.ParallelRuns.Listener#hung}. */
-    static Hung hung(Branch branch, Duration limit, Throwable stack, @Nullable RunResult late) {
-        long seed = branch.given().seed();
+    static Hung hung(RunSpec spec, Duration limit, Throwable stack, @Nullable RunResult late) {
+        long seed = spec.seed();
         Sim ended = late instanceof Ended run ? run.sim() : null;
         Throwable where = ended != null && ended.checks().where() instanceof SpinningError spinning ? spinning : stack;
         String detail = "still running after " + limit.toSeconds() + " s of real time"
                 + (where instanceof SpinningError ? ": " + where.getMessage() : "")
                 + (ended == null ? "" : Simulator.of(ended).denials());
         SeedFailure failure = new SeedFailure(seed, "", new Violation(FailureType.HANG.label, 0, detail), where);
-        Plan given = branch.isOrdinary() ? null : branch.asPlan();
+        Plan given = spec.isOrdinary() ? null : spec.asPlan();
         return new Hung(seed, given, new Trace(), new Statistics(), failure);
     }
 

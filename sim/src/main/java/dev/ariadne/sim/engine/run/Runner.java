@@ -1,11 +1,11 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.base.Strings;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Fingerprint;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
@@ -41,15 +41,15 @@ public abstract class Runner {
     }
 
     /** Performs a run on the current thread. Several threads may call this method at once. */
-    protected abstract Ended play(Branch branch, Trace trace);
+    protected abstract Ended play(RunSpec spec, Trace trace);
 
     /** Runs a plan, or the seed if the plan is null. */
     public RunResult run(long seed, @Nullable Plan plan) {
         return run(seed, plan, Trace.withCheckpoints(Fingerprint.EVERY), hang);
     }
 
-    public RunResult run(Branch branch) {
-        return run(branch, Trace::new, hang);
+    public RunResult run(RunSpec spec) {
+        return run(spec, Trace::new, hang);
     }
 
     public RunResult runTraced(long seed, @Nullable Plan plan, Trace trace) {
@@ -66,13 +66,13 @@ public abstract class Runner {
     }
 
     private RunResult run(long seed, @Nullable Plan plan, Supplier<Trace> trace, Duration limit) {
-        RunResult run = run(plan == null ? Branch.ofSeed(seed) : Branch.replaying(plan), trace, limit);
+        RunResult run = run(plan == null ? RunSpec.ofSeed(seed) : RunSpec.replaying(plan), trace, limit);
         return run.withInputs(seed, plan, trace.get());
     }
 
-    RunResult run(Branch only, Supplier<Trace> trace, Duration limit) {
+    RunResult run(RunSpec only, Supplier<Trace> trace, Duration limit) {
         List<RunResult> runs = new ArrayList<>();
-        new Search(this, RunSource.of(List.of(only)), limit, (branch, run) -> runs.add(run)).run(1, trace);
+        new Search(this, RunSource.of(List.of(only)), limit, (spec, run) -> runs.add(run)).run(1, trace);
         return runs.get(0);
     }
 
@@ -181,7 +181,7 @@ public abstract class Runner {
      * @param needsReference returns whether an {@link EarlyReference} is worth its time
      */
     public void warmUp(
-            Branch first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {}
+            RunSpec first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {}
 
     public boolean isStrict() {
         return false;

@@ -1,8 +1,9 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
@@ -18,11 +19,10 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.schedule.Switch;
-import dev.ariadne.sim.workload.load.Reference;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,11 +30,7 @@ import java.util.stream.Stream;
 
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
-    /** Lists the hashes of the lines that did not happen in the run that saved the plan, for example because that run failed first. */
-    private static final String UNUSED_KNOB = PlanText.SAVED_KNOBS + "unused";
-
-    /** Lists the limits and the permitted faults of each fault window of the run. */
-    private static final String WINDOWS_KNOB = PlanText.SAVED_KNOBS + "windows";
+    
 
     private SavedPlans() {}
 
@@ -42,18 +38,21 @@ public final class SavedPlans {
     public static Plan of(RunResult run) {
         if (!(run instanceof Ended ended)) {
             return Objects.requireNonNullElseGet(
-                    run.given(), () -> Branch.ofSeed(run.seed()).asPlan());
+                    run.given(), () -> RunSpec.ofSeed(run.seed()).asPlan());
         }
         Sim sim = ended.sim();
         TreeMap<String, String> knobs =
                 new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
-        knobs.putAll(Simulator.of(sim).schedule().lines().knobs());
+        int methods = 0;
+for (String method : Simulator.of(sim).schedule().lines().methodsToSave()) {
+knobs.put(Knob.SAVED_LINES.named(String.format(Locale.ROOT, "%05d", ++methods)), method);
+}
         List<String> unused = sim.plan().faults().stream()
                 .filter(line -> !hasHappened(line, sim))
                 .map(SavedPlans::hash)
                 .toList();
         if (!sim.plan().faults().isEmpty()) {
-            knobs.put(UNUSED_KNOB, unused.isEmpty() ? "none" : String.join(",", unused));
+            knobs.put(Knob.SAVED_UNUSED.label, unused.isEmpty() ? "none" : String.join(",", unused));
         }
         if (run instanceof Failed failed) {
             knobs.put(FindingId.KNOB, FindingId.of(failed.failure()).toString());
@@ -67,16 +66,15 @@ public final class SavedPlans {
      */
     public static Plan forNextJob(RunResult run) {
         if (run.given() == null) {
-            boolean hasRace = run instanceof Ended && run.plan().knobs().containsKey(RaceCheck.KNOB);
-            return Branch.ofSeed(run.seed())
-                    .withKnobs(hasRace ? RaceCheck.ON : ImmutableMap.of())
-                    .asPlan();
+            boolean hasRace = run instanceof Ended && RunSpec.replaying(run.plan()).hasRaceDetector();
+RunSpec seed = RunSpec.ofSeed(run.seed());
+return (hasRace ? seed.withRaceDetector() : seed).asPlan();
         }
         Plan plan = of(run);
         return run instanceof Ended ended
-                ? plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.startsWith(Reference.KNOB)))
+                ? plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !Knob.REFERENCE.matches(name)))
                         .withKnob(
-                                WINDOWS_KNOB,
+                                Knob.SAVED_WINDOWS,
                                 ended.sim().nemesis().history().windows().stream()
                                         .map(window -> Joiner.on(',').join(permissionsOf(window.space())))
                                         .collect(Collectors.joining(";", ";", "")))
@@ -85,7 +83,7 @@ public final class SavedPlans {
 
     /** Returns whether the test still permits the run of a plan from {@link #forNextJob}. Otherwise its failure would be a false alarm. */
     public static boolean stillSuitsTest(Plan plan, RunResult replay) {
-        String saved = plan.knobs().get(WINDOWS_KNOB);
+        String saved = plan.knobs().get(Knob.SAVED_WINDOWS.label);
         if (saved == null || !(replay instanceof Ended ended)) {
             return true;
         }
@@ -99,7 +97,7 @@ public final class SavedPlans {
                 replay instanceof Failed && replay.violation().check().equals(Simulator.UNUSABLE_PLAN);
         return !isUnusable
                 && (isPermitted || Switches.otherFaults(plan).isEmpty())
-                && (!Branch.replaying(plan).isDense()
+                && (!RunSpec.replaying(plan).isDense()
                         || Simulator.of(ended.sim()).allowsDenseRuns());
     }
 
@@ -121,19 +119,19 @@ public final class SavedPlans {
     }
 
     public static Plan withoutSavedKnobs(Plan plan) {
-        return plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.startsWith(PlanText.SAVED_KNOBS)));
+        return plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !Knob.isSaved(name)));
     }
 
     /** Returns the faults and thread switches of a plan that should have happened in its replay, but did not. */
     public static List<TimedFault> missedLines(Plan plan, Sim replay) {
-        String unused = plan.knobs().get(UNUSED_KNOB);
+        String unused = plan.knobs().get(Knob.SAVED_UNUSED.label);
         return withAbsoluteTimes(plan, replay).faults().stream()
                 .filter(line -> unused == null ? isCertainlyExpected(line, replay) : !unused.contains(hash(line)))
                 .filter(line -> !hasHappened(line, replay))
                 .toList();
     }
 
-    /** Some tests schedule all faults in advance, and end before the last ones. Only {@link #UNUSED_KNOB} shows whether that is a change. */
+    /** Some tests schedule all faults in advance, and end before the last ones. Only {@link Knob#SAVED_UNUSED} shows whether that is a change. */
     private static boolean isCertainlyExpected(TimedFault line, Sim replay) {
         return Switches.isSwitch(line)
                 || line.fault() instanceof Fault.AtSite
@@ -142,16 +140,16 @@ public final class SavedPlans {
 
     /** Returns the plan itself, unless it comes from a run that hung. The replay then supplies the settings and the times that such a plan lacks. */
     public static Plan withAbsoluteTimes(Plan plan, Sim replay) {
-        Branch branch = Branch.replaying(plan);
+        RunSpec spec = RunSpec.replaying(plan);
         List<FaultHistory.Window> windows = replay.nemesis().history().windows();
-        if (branch instanceof Branch.Swept swept && swept.script().window() < windows.size()) {
+        if (spec.branch() instanceof Branch.Swept swept && swept.script().window() < windows.size()) {
             FaultHistory.Window window = windows.get(swept.script().window());
             return replay.plan()
                     .withFaults(swept.script().lines().stream()
                             .map(line -> line.in(window))
                             .toList());
         }
-        return branch instanceof Branch.Fresh && plan.faults().isEmpty() ? replay.plan() : plan;
+        return spec.branch() instanceof Branch.Fresh && plan.faults().isEmpty() ? replay.plan() : plan;
     }
 
     public static boolean hasHappened(TimedFault line, Sim run) {

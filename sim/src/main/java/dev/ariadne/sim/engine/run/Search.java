@@ -1,11 +1,10 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.agent.Jdwp;
-import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.ParallelRuns;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,19 +36,19 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     private final Runner runner;
     private final RunSource source;
     private final Duration hang;
-    private final BiPredicate<Branch, RunResult> listener;
+    private final BiPredicate<RunSpec, RunResult> listener;
 
     /** The chosen runs that have not been delivered, by their positions in the search. */
-    private final Map<Long, Branch> chosen = new ConcurrentHashMap<>();
+    private final Map<Long, RunSpec> chosen = new ConcurrentHashMap<>();
 
     private long delivered;
     private boolean isOver;
     private BooleanSupplier hasTime = () -> true;
     private Function<RunResult, @Nullable Runnable> followUps = run -> null;
-    private BiFunction<Branch, RunResult, Optional<Branch>> revision = (branch, run) -> Optional.empty();
+    private BiFunction<RunSpec, RunResult, Optional<RunSpec>> revision = (spec, run) -> Optional.empty();
 
     /** @param listener receives each run before the source does, and returns false to end the search */
-    public Search(Runner runner, RunSource source, Duration hang, BiPredicate<Branch, RunResult> listener) {
+    public Search(Runner runner, RunSource source, Duration hang, BiPredicate<RunSpec, RunResult> listener) {
         this.runner = runner;
         this.source = source;
         this.hang = hang;
@@ -57,13 +56,13 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     }
 
     public static void ofSeeds(Runner runner, List<Long> seeds, int threads, Predicate<RunResult> listener) {
-        of(runner, Lists.transform(seeds, Branch::ofSeed), listener).run(threads, Trace::new);
+        of(runner, Lists.transform(seeds, RunSpec::ofSeed), listener).run(threads, Trace::new);
     }
 
     /** Returns a search that ends when the listener returns false, or when a run hangs. */
-    public static Search of(Runner runner, List<Branch> runs, Predicate<RunResult> listener) {
+    public static Search of(Runner runner, List<RunSpec> runs, Predicate<RunResult> listener) {
         return new Search(
-                runner, RunSource.of(runs), runner.hang, (branch, run) -> listener.test(run) && run instanceof Ended);
+                runner, RunSource.of(runs), runner.hang, (spec, run) -> listener.test(run) && run instanceof Ended);
     }
 
     /**
@@ -76,7 +75,7 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     }
 
     /** Replaces a run with the one that a function returns for its result, if any. Any thread may call the function. */
-    public Search revising(BiFunction<Branch, RunResult, Optional<Branch>> function) {
+    public Search revising(BiFunction<RunSpec, RunResult, Optional<RunSpec>> function) {
         revision = function;
         return this;
     }
@@ -88,7 +87,7 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     }
 
     /** Returns the next run, for a caller that performs it and passes its result to {@link #deliver}. */
-    public Optional<Branch> peek() {
+    public Optional<RunSpec> peek() {
         return pendingRuns() == 0 ? Optional.empty() : Optional.ofNullable(chosen.get(delivered));
     }
 
@@ -107,47 +106,47 @@ public final class Search implements ParallelRuns.Listener<Ended> {
         }
     }
 
-    private Ended playAndRevise(Branch original, Supplier<Trace> traces) {
-        Branch branch = original;
+    private Ended playAndRevise(RunSpec original, Supplier<Trace> traces) {
+        RunSpec spec = original;
         for (int revisions = 0; ; revisions++) {
-            Ended run = play(branch, traces.get());
-            Optional<Branch> revised = revision.apply(branch, run);
+            Ended run = play(spec, traces.get());
+            Optional<RunSpec> revised = revision.apply(spec, run);
             if (revised.isEmpty()
-                    || (mayOmit(revised.get(), branch, run) && (revisions >= REVISIONS_MAX || !wantsMoreRuns()))) {
+                    || (mayOmit(revised.get(), spec, run) && (revisions >= REVISIONS_MAX || !wantsMoreRuns()))) {
                 return run;
             }
-            branch = revised.get();
+            spec = revised.get();
             ParallelRuns.timeLimitRenewal().run();
         }
     }
 
     /** Returns whether a revision only continues past an accepted failure. Any other revision may expose a new finding that the run already has. */
-    public static boolean mayOmit(Branch revised, Branch original, RunResult run) {
+    public static boolean mayOmit(RunSpec revised, RunSpec original, RunResult run) {
         return !run.hasPassed()
-                && new KnownFindings(revised.given().knobs())
+                && revised.known()
                         .rejected()
-                        .equals(new KnownFindings(original.given().knobs()).rejected());
+                        .equals(original.known().rejected());
     }
 
-    private Ended play(Branch branch, Trace trace) {
-        if (branch instanceof Branch.Swept swept && swept.script().lines().isEmpty()) {
+    private Ended play(RunSpec spec, Trace trace) {
+        if (spec.isSwept() && spec.script().lines().isEmpty()) {
             trace.withAllSteps();
         }
-        return runner.play(branch, branch instanceof Branch.Swept ? trace.withSteps() : trace);
+        return runner.play(spec, spec.isSwept() ? trace.withSteps() : trace);
     }
 
     /** Processes the result of the oldest run, and returns whether the search continues. */
     public boolean deliver(RunResult run) {
-        Branch branch = Objects.requireNonNull(chosen.remove(delivered++));
-        isOver = !listener.test(branch, run);
-        source.ended(branch, run);
+        RunSpec spec = Objects.requireNonNull(chosen.remove(delivered++));
+        isOver = !listener.test(spec, run);
+        source.ended(spec, run);
         return !isOver;
     }
 
     @Override
     public int pendingRuns() {
         while (chosen.size() < CHOSEN_MAX) {
-            Optional<Branch> next = source.next();
+            Optional<RunSpec> next = source.next();
             if (next.isEmpty()) {
                 break;
             }
@@ -170,9 +169,9 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     public void hung(long index, Throwable where, @Nullable Ended late) {
         deliver(RunResult.hung(Objects.requireNonNull(chosen.get(delivered)), hang, where, late));
         // A search continues only after a harsh run has hung. Each further one could take the whole limit too.
-        List<Branch> left = new ArrayList<>(new TreeMap<>(chosen).values());
-        left.removeIf(Branch::isHarsh);
-        source.cancel(Branch::isHarsh);
+        List<RunSpec> left = new ArrayList<>(new TreeMap<>(chosen).values());
+        left.removeIf(RunSpec::isHarsh);
+        source.cancel(RunSpec::isHarsh);
         chosen.clear();
         left.forEach(run -> chosen.put(delivered + chosen.size(), run));
     }

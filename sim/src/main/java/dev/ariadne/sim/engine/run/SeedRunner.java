@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Budget;
@@ -8,7 +9,6 @@ import dev.ariadne.sim.harness.References;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.schedule.Schedule;
@@ -47,46 +47,45 @@ public final class SeedRunner extends Runner {
     }
 
     @Override
-    protected Ended play(Branch branch, Trace trace) {
+    protected Ended play(RunSpec spec, Trace trace) {
 
         Simulation watched =
-                longSeeds.watching(sim -> runTest(sim, branch), purpose().isEmpty() ? purposeOf(branch) : purpose());
+                longSeeds.watching(sim -> runTest(sim, spec), purpose().isEmpty() ? purposeOf(spec) : purpose());
         EarlyReference early = earlyReference;
-        Sim sim = Simulator.play(early == null ? watched : early.watching(watched), branch, budget, trace, references);
-        boolean isOrdinary = branch.isOrdinary() && !Simulator.of(sim).costs().hasLightLoad();
+        Sim sim = Simulator.play(early == null ? watched : early.watching(watched), spec, budget, trace, references);
+        boolean isOrdinary = spec.isOrdinary() && !Simulator.of(sim).costs().hasLightLoad();
         return RunResult.of(sim, isOrdinary ? null : sim.plan());
     }
 
-    private void runTest(Sim sim, Branch branch) throws Exception {
+    private void runTest(Sim sim, RunSpec spec) throws Exception {
         Simulator simulator = Simulator.of(sim);
         test.testClass()
-                .ifPresent(type -> simulator.races().belongTo(type, () -> detectsRaces(branch, simulator.schedule())));
+                .ifPresent(type -> simulator.races().belongTo(type, () -> detectsRaces(spec, simulator.schedule())));
         test.run(sim);
     }
 
     /** The seed decides for a random run, so that the seed replays it. Seed 1 is not sampled, because it is usually the warm-up. */
-    private static boolean detectsRaces(Branch branch, Schedule schedule) {
-        return branch instanceof Branch.Fresh
-                && !branch.given().knobs().containsKey(Branch.FROM_KNOB)
-                && (schedule.searchesDataRaces() || Math.floorMod(branch.given().seed(), RaceCheck.ONE_IN) == 2);
+    private static boolean detectsRaces(RunSpec spec, Schedule schedule) {
+        return spec.isNewSeed()
+                && (schedule.searchesDataRaces() || Math.floorMod(spec.seed(), RaceCheck.ONE_IN) == 2);
     }
 
-    private static String purposeOf(Branch branch) {
-        if (!branch.picksSettings()) {
-            return branch.generatesFaults() ? "guided search" : "replay of a plan";
-        } else if (branch.isDense()) {
+    private static String purposeOf(RunSpec spec) {
+        if (!spec.picksSettings()) {
+            return spec.generatesFaults() ? "guided search" : "replay of a plan";
+        } else if (spec.isDense()) {
             return "dense run";
-        } else if (branch.hasRaces()) {
+        } else if (spec.hasRaces()) {
             return "races of requests";
-        } else if (branch.searchesDataRaces()) {
+        } else if (spec.searchesDataRaces()) {
             return "search for data races";
-        } else if (branch instanceof Branch.Swept swept) {
-            int faults = swept.script().size();
+        } else if (spec.isSwept()) {
+            int faults = spec.script().size();
             return faults == 0
                     ? "sweep, recording the steps"
                     : faults == 1 ? "sweep" : "sweep of up to " + faults + " faults";
         }
-        return branch.generatesFaults() ? "" : "without faults";
+        return spec.generatesFaults() ? "" : "without faults";
     }
 
     @Override
@@ -138,7 +137,7 @@ public final class SeedRunner extends Runner {
 
     @Override
     public void warmUp(
-            Branch first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {
+            RunSpec first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {
         if (!isWarm && test.isIsolated()) {
             warmUpWith(
                     new EarlyReference(threads, run -> needsReference.getAsBoolean() && run.hasLargeProgram()),
@@ -148,7 +147,7 @@ public final class SeedRunner extends Runner {
         }
     }
 
-    void warmUpWith(EarlyReference early, Branch first, Trace trace, Consumer<RunResult> listener) {
+    void warmUpWith(EarlyReference early, RunSpec first, Trace trace, Consumer<RunResult> listener) {
         isWarm = true;
         earlyReference = early;
         try {

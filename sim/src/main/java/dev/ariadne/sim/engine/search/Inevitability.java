@@ -1,8 +1,8 @@
 package dev.ariadne.sim.engine.search;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Reseed;
 import java.util.List;
@@ -39,17 +39,17 @@ public record Inevitability(int runs, List<Moment> moments, long failedAt) {
      * @param runsMax the total number of runs
      * @param failures performs runs, and returns how many of them fail in the same way as the plan
      */
-    public static Inevitability of(Plan plan, long failedAt, int runsMax, ToIntFunction<List<Branch>> failures) {
+    public static Inevitability of(Plan plan, long failedAt, int runsMax, ToIntFunction<List<RunSpec>> failures) {
         checkArgument(runsMax >= RUNS_MIN, "the analysis needs at least %s runs, but got %s", RUNS_MIN, runsMax);
         int runs = Math.max(PER_MOMENT_MIN, runsMax / MOMENTS);
         TreeMap<Long, Integer> failed = new TreeMap<>();
         for (long at = 1; at > 0 && (failed.size() + 1) * runs <= runsMax; at = next(plan, failed, failedAt, runs)) {
             long from = at;
             // The salts differ from those of the plan's own reseeds, which are not negative.
-            List<Branch> branches = IntStream.rangeClosed(1, runs)
-                    .mapToObj(run -> Branch.of(plan, new Reseed(from, -(long) failed.size() * runs - run)))
+            List<RunSpec> specs = IntStream.rangeClosed(1, runs)
+                    .mapToObj(run -> RunSpec.continuing(plan, new Reseed(from, -(long) failed.size() * runs - run)))
                     .toList();
-            failed.put(at, failures.applyAsInt(branches));
+            failed.put(at, failures.applyAsInt(specs));
         }
         List<Moment> moments = failed.entrySet().stream()
                 .map(moment -> new Moment(moment.getKey(), moment.getValue()))

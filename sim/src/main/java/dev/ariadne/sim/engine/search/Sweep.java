@@ -1,12 +1,10 @@
 package dev.ariadne.sim.engine.search;
 
-import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.engine.search.TrialFinder.Applied;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Costs;
-import dev.ariadne.sim.nemesis.FaultWindow;
-import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec.Load;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.StepVisits;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +43,8 @@ public final class Sweep {
     /** The trials that have missed their steps in a shared run. After a second miss, a trial gets a run of its own. */
     private final Set<Trial> missedOnce = new LinkedHashSet<>();
 
-    /** The knob for the load of the runs. The first run without faults decides it. */
-    private Map<String, String> load = ImmutableMap.of(Branch.LIGHT_LOAD_KNOB, Branch.IF_COSTLY);
+    /** The load of the runs. The first run without faults decides it. */
+    private Load load = Load.LIGHT_IF_COSTLY;
 
     /** The costs and the number of fault windows in the run without faults. */
     private Costs costs = Costs.UNKNOWN;
@@ -73,7 +70,7 @@ public final class Sweep {
     private List<Trial> causes = List.of();
 
     /** @param shared null for the run without faults */
-    private record Running(Branch branch, @Nullable TrialRun shared) {
+    private record Running(RunSpec spec, @Nullable TrialRun shared) {
         List<Trial> trials() {
             return shared == null ? List.of() : shared.trials();
         }
@@ -131,7 +128,7 @@ public final class Sweep {
     }
 
     /** Returns the next run, or nothing if it depends on runs that have not ended. */
-    public Optional<Branch.Swept> next(long seed) {
+    public Optional<RunSpec> next(long seed) {
         if (queue.size() > 0) {
             return Optional.of(nextWithFaults(seed));
         } else if (!running.isEmpty()) {
@@ -143,33 +140,32 @@ public final class Sweep {
         round = finder == null ? Round.FIRST : round.next();
         calmSeed = finder == null ? firstSeed : seed;
         finder = new TrialFinder(this::add, round, draws);
-        Branch.Swept calm = branch(calmSeed, Script.EMPTY, /* extendsWindow= */ false);
+        RunSpec calm = specOf(calmSeed, Script.EMPTY, /* extendsWindow= */ false);
         running.add(new Running(calm, null));
         return Optional.of(calm);
     }
 
-    private Branch.Swept nextWithFaults(long seed) {
+    private RunSpec nextWithFaults(long seed) {
         long usual = usesCalmSeed() ? calmSeed : seed;
         TrialRun next = queue.propose(round, draws, new Series(costs, windows - 1), turn++ % 2 == 0);
         // A series already mixes the kinds of faults.
         Optional<Script> mix = next instanceof Pack && selection == null ? mixed.next(seed) : Optional.empty();
         if (mix.isPresent()) {
-            return branch(usual, mix.get(), /* extendsWindow= */ false);
+            return specOf(usual, mix.get(), /* extendsWindow= */ false);
         }
         queue.take(next);
         Trial.Exact exact = next.trials().get(0).repeatedRun();
-        Branch.Swept branch = branch(
+        RunSpec spec = specOf(
                 exact == null ? usual : exact.seed(),
                 next.script(),
                 next instanceof Series series && series.extendsWindow());
-        running.add(new Running(branch, next));
-        return branch;
+        running.add(new Running(spec, next));
+        return spec;
     }
 
-    private Branch.Swept branch(long seed, Script script, boolean extendsWindow) {
-        Plan plan = Branch.ofSeed(seed).given().withKnobs(new TreeMap<>(load));
-        return new Branch.Swept(
-                extendsWindow ? plan.withKnob(FaultWindow.EXTENDED_KNOB, Integer.toString(windows)) : plan, script);
+    private RunSpec specOf(long seed, Script script, boolean extendsWindow) {
+        RunSpec run = RunSpec.swept(seed, script).withLoad(load);
+return extendsWindow ? run.extendingWindow(windows) : run;
     }
 
     /** Returns whether the seeds differ so much, for example in their settings, that other seeds often miss the recorded steps. */
@@ -208,13 +204,13 @@ public final class Sweep {
     }
 
     /** Receives every run of the batch, including those that the sweep has not chosen. */
-    public void ended(Branch branch, Survey run) {
+    public void ended(RunSpec spec, Survey run) {
         Running own = running.stream()
-                .filter(each -> each.branch.equals(branch))
+                .filter(each -> each.spec.equals(spec))
                 .findFirst()
                 .orElse(null);
         coverage.add(run);
-        if (branch instanceof Branch.Swept) {
+        if (spec.isSwept()) {
             coverage.addOwnRun(run);
         }
         if (own == null || finder == null) {
@@ -222,9 +218,9 @@ public final class Sweep {
         }
         running.remove(own);
         if (own.shared != null) {
-            ended(branch.given().seed(), own.shared, run, finder);
+            ended(spec.seed(), own.shared, run, finder);
         } else if (run.hasPassed()) {
-            calmRunPassed(branch.given().seed(), run, finder);
+            calmRunPassed(spec.seed(), run, finder);
         }
         hasRunTrials |= !own.trials().isEmpty();
         hasTriedAll |= !own.trials().isEmpty() && queue.size() == 0 && running.isEmpty();
@@ -233,11 +229,11 @@ public final class Sweep {
     private void calmRunPassed(long seed, Survey run, TrialFinder trials) {
         costs = run.costs();
         windows = run.faults().windows().size();
-        load = costs.hasLightLoad() ? ImmutableMap.of(Branch.LIGHT_LOAD_KNOB, "true") : ImmutableMap.of();
+        load = costs.hasLightLoad() ? Load.LIGHT : Load.FULL;
         if (!round.isRandom()) {
             if (costs.hasLightLoad() && costs.affordsDefaultLoad()) {
                 // The default load may reach more steps, so the sweep records them again.
-                load = ImmutableMap.of();
+                load = Load.FULL;
                 finder = null;
                 return;
             }

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.engine.search;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -79,7 +79,7 @@ public final class SweepProgress {
         inherited
                 .rows("failed-seed")
                 .forEach(row ->
-                        findings.add(Branch.ofSeed(Long.parseLong(row.get(0))).asPlan()));
+                        findings.add(RunSpec.ofSeed(Long.parseLong(row.get(0))).asPlan()));
         for (List<String> row : inherited.rows("finding")) {
             try {
                 findings.add(PlanText.read(row.get(0)));

@@ -14,7 +14,7 @@
  *   <li>A <em>trial</em> is one fault that the sweep wants to try, together with the earlier faults that lead to its step.
  *   <li>A {@code Point} stands for the steps that differ only in their machines and in the frames of libraries. A {@code Stage} is a set of trials of
  *       equal importance.
- *   <li>A <em>run</em> is one execution of the test. A {@link dev.ariadne.sim.nemesis.Branch} says where its faults come from.
+ *   <li>A <em>run</em> is one execution of the test. A {@link dev.ariadne.sim.nemesis.RunSpec} describes its kind, and says where its faults come from.
  *   <li>A <em>source</em> proposes runs. The usual sources are the random faults, the sweep and the thread schedules.
  * </ul>
  *

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.engine.shrink;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.schedule.Switch;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
@@ -44,7 +44,7 @@ final class DecisiveRound {
     }
 
     private static Plan withRandomRounds(Plan plan, int rounds) {
-        return Switches.withOnly(plan, List.of()).withKnob(DenseSchedule.RANDOM_ROUNDS_KNOB, Integer.toString(rounds));
+        return RunSpec.replaying(Switches.withOnly(plan, List.of())).withRandomRounds(rounds).given();
     }
 
     private static List<Switch> switchesOf(Ended run) {

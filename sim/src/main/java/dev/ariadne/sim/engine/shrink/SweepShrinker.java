@@ -1,12 +1,12 @@
 package dev.ariadne.sim.engine.shrink;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.engine.search.source.SweepRuns;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public final class SweepShrinker implements RunSource {
         }
         SweepShrinker search = new SweepShrinker(failed);
         RunBudget budget = variants.budget.share(80); // the rest is for shrinking the result
-        new Search(variants.runner, search, variants.runner.hang, (branch, run) -> {
+        new Search(variants.runner, search, variants.runner.hang, (spec, run) -> {
                     budget.charge(run);
                     search.found = run instanceof Ended ended && variants.failsLike(run, failed) ? ended : null;
                     return search.found == null && !budget.isOver();
@@ -50,19 +50,19 @@ public final class SweepShrinker implements RunSource {
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         if (isRunning || runs++ >= RUNS_MAX || sweep.hasTriedAll()) {
             return Optional.empty();
         }
         isRunning = true;
-        return sweep.next(failed.seed()).map(Branch.class::cast);
+        return sweep.next(failed.seed());
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
+    public void ended(RunSpec spec, RunResult run) {
         if (run instanceof Ended ended) {
             isRunning = false;
-            sweep.ended(branch, ended.survey(run.hasPassed()));
+            sweep.ended(spec, ended.survey(run.hasPassed()));
         }
     }
 }

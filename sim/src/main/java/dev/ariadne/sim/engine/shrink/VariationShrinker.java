@@ -1,13 +1,12 @@
 package dev.ariadne.sim.engine.shrink;
 
-import com.google.common.collect.Maps;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variation;
-import dev.ariadne.sim.world.Variations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,7 @@ public final class VariationShrinker {
     private VariationShrinker() {}
 
     static Ended shrink(Variants variants, Ended failed) {
-        List<Variation> all = Variations.in(failed.plan().knobs());
+        List<Variation> all = RunSpec.variationsUsedIn(failed.plan());
         Ended regular = all.size() > 1 ? variants.failingLike(failed, without(failed.plan(), all)) : null;
         if (regular != null) {
             return regular;
@@ -39,13 +38,12 @@ public final class VariationShrinker {
     }
 
     private static Plan without(Plan plan, List<Variation> variations) {
-        return plan.withKnobs(
-                Maps.filterKeys(plan.knobs(), knob -> variations.stream().noneMatch(each -> each.knob.equals(knob))));
+        return RunSpec.replaying(plan).withoutVariations(variations).given();
     }
 
     /** Returns the lines of a report about the variations of a shrunk run. */
     public static Optional<Section> describe(Variants variants, Ended failed) {
-        List<Variation> left = Variations.in(failed.plan().knobs());
+        List<Variation> left = RunSpec.variationsUsedIn(failed.plan());
         List<String> lines = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (Variation variation : left) {

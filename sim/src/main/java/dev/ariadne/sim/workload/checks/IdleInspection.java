@@ -1,11 +1,11 @@
 package dev.ariadne.sim.workload.checks;
 
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.load.Harness;
@@ -41,14 +41,14 @@ public final class IdleInspection {
         return reference.isBeingMeasured()
                 || harness.alarms().isRequested(GenericCheck.STUCK_THREAD)
                 || harness.alarms().isRequested(GenericCheck.LEAK)
-                || harness.chooses(Choice.IDLE_INSPECTION)
+                || harness.chooses(Knob.IDLE_INSPECTION)
                 || hasSurplus();
     }
 
     private boolean hasSurplus() {
         if (!aftermath.hasCandidates()
                 || harness.nanosLeft() < 2 * (IDLE.toNanos() + Recovery.LIMIT.toNanos())
-                || !(harness.alarms().isRequested(GenericCheck.GROWTH) || harness.chooses(Choice.IDLE_AFTER_GROWTH))) {
+                || !(harness.alarms().isRequested(GenericCheck.GROWTH) || harness.chooses(Knob.IDLE_AFTER_GROWTH))) {
             return false;
         }
         aftermath.listBacklogs();

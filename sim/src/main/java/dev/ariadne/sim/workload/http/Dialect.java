@@ -1,6 +1,6 @@
 package dev.ariadne.sim.workload.http;
 
-import dev.ariadne.sim.nemesis.Choice;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Reference;
 import java.net.URI;
@@ -61,8 +61,8 @@ record Dialect(
 
     /** @param replaysPlainHttp the result of {@link #replaysPlainHttp} */
     static Dialect of(Script script, Harness harness, boolean checksEffects, boolean replaysPlainHttp) {
-        if (harness.chooses(Choice.STANDARD_HTTP) || !fitsRelease05(script) || checksEffects) {
-            return current(script, checksEffects, () -> harness.chooses(Choice.REPLACED_COOKIES));
+        if (harness.chooses(Knob.STANDARD_HTTP) || !fitsRelease05(script) || checksEffects) {
+            return current(script, checksEffects, () -> harness.chooses(Knob.REPLACED_COOKIES));
         }
         boolean isRelease04 = replaysPlainHttp && fitsRelease04(script);
         return new Dialect(
@@ -98,8 +98,8 @@ record Dialect(
      */
     static boolean replaysPlainHttp(Script script, String workload, Harness harness) {
         return fitsRelease04(script)
-                && !harness.chooses(Choice.STANDARD_HTTP)
-                && harness.chooses(Choice.PLAIN_HTTP)
+                && !harness.chooses(Knob.STANDARD_HTTP)
+                && harness.chooses(Knob.PLAIN_HTTP)
                 && harness.reference()
                                 .get(Reference.measurementOf(workload, NEEDS_SESSION))
                                 .orElse(0)

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.workload.http;
 
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.load.Harness;
@@ -46,7 +46,7 @@ final class FinalRequests {
         // Reads and idle time can flush unsaved data, whereas a power loss can erase a duplicate or a queued job. The
         // order therefore varies.
         boolean losesPower = !runner.script.losingPower.isEmpty();
-        boolean losesPowerFirst = losesPower && harness.chooses(Choice.POWER_LOSS_FIRST);
+        boolean losesPowerFirst = losesPower && harness.chooses(Knob.POWER_LOSS_FIRST);
         if (losesPowerFirst) {
             checkAfterPowerLoss();
         } else {

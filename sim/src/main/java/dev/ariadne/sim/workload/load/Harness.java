@@ -1,10 +1,10 @@
 package dev.ariadne.sim.workload.load;
 
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.EffectsCheck;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.schedule.Schedule;
@@ -53,7 +53,7 @@ public interface Harness {
     boolean requestsLightLoad();
 
     /** Returns whether this run makes a choice, and saves the result in its plan. */
-    boolean chooses(Choice choice);
+    boolean chooses(Knob knob);
 
     /** Must be called when an operation has succeeded. */
     void operationSucceeded();

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload.load;
 
+import dev.ariadne.sim.nemesis.Knob;
 import com.google.common.primitives.Longs;
 import java.util.Collections;
 import java.util.Map;
@@ -16,8 +17,7 @@ import java.util.function.Supplier;
  * <p>A run saves each measurement that it has used as a knob of its plan, so that a replay agrees with it and needs no further run.
  */
 public final class Reference {
-    /** The prefix of the knobs. */
-    public static final String KNOB = "reference.";
+    
 
     private static final String ABSENT = "none";
 
@@ -78,9 +78,9 @@ public final class Reference {
 
     /** Returns nothing if the reference run has not taken the measurement, for example because it failed. Only the test's thread may call this. */
     public OptionalLong get(String name) {
-        String text = planned.get(KNOB + name);
+        String text = planned.get(Knob.REFERENCE.named(name));
         Long value = text != null ? Longs.tryParse(text) : run.get().get(name);
-        saveKnob.accept(KNOB + name, value == null ? ABSENT : value.toString());
+        saveKnob.accept(Knob.REFERENCE.named(name), value == null ? ABSENT : value.toString());
         return value == null ? OptionalLong.empty() : OptionalLong.of(value);
     }
 }

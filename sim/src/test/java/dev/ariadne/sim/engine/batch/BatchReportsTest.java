@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.finding.Acceptance;
@@ -19,7 +20,6 @@ import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -67,9 +67,9 @@ class BatchReportsTest {
                 new ReplayLine(Object::toString, Map.of()),
                 Options.UNLIMITED) {
             @Override
-            protected Ended play(Branch branch, Trace trace) {
+            protected Ended play(RunSpec spec, Trace trace) {
                 runs.add(hasFile(".html"));
-                List<TimedFault> lines = branch.given().faults();
+                List<TimedFault> lines = spec.given().faults();
                 Simulation test = sim -> {
                     Simulator.of(sim).machine("shop");
                     sim.faults(lines);
@@ -90,7 +90,7 @@ class BatchReportsTest {
                             !IntStream.of(numbers).allMatch(number -> faults.contains(fault(number))),
                             () -> "as planned");
                 };
-                return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), branch.given());
+                return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), spec.given());
             }
         };
     }
@@ -105,7 +105,7 @@ class BatchReportsTest {
         runs.clear();
         Options options = new Options(name -> Optional.empty());
         Finding finding = new Findings(Acceptance.ofSearch(runner, options), false)
-                .add(Branch.ofSeed(1), failed)
+                .add(RunSpec.ofSeed(1), failed)
                 .orElseThrow();
         BatchReports reports = new BatchReports(runner, options, deadline);
         Runnable followUp = reports.followUpOf(failed);

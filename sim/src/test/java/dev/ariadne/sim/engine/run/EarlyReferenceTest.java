@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.settings.ReplayLine;
@@ -7,7 +8,6 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.TestClasses;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ class EarlyReferenceTest {
     @Test
     void reference_run_of_a_small_program_is_on_demand() {
         SeedRunner runner = runner(1);
-        runner.warmUp(Branch.ofSeed(2), new Trace(), 2, () -> true, run -> {});
+        runner.warmUp(RunSpec.ofSeed(2), new Trace(), 2, () -> true, run -> {});
         runner.run(INSPECTED_SEED, null);
 
         assertThat(events).containsExactly("begin 2", "end 2", "begin 5", "begin 1", "end 1", "end 5");
@@ -62,7 +62,7 @@ class EarlyReferenceTest {
     @Test
     void reference_run_follows_the_warm_up_on_a_single_thread() {
         SeedRunner runner = runner(1);
-        runner.warmUpWith(new EarlyReference(1, run -> true), Branch.ofSeed(2), new Trace(), run -> {});
+        runner.warmUpWith(new EarlyReference(1, run -> true), RunSpec.ofSeed(2), new Trace(), run -> {});
         runner.run(INSPECTED_SEED, null);
 
         assertThat(events).containsExactly("begin 2", "end 2", "begin 1", "end 1", "begin 5", "end 5");
@@ -71,7 +71,7 @@ class EarlyReferenceTest {
     @Test
     void reference_run_accompanies_the_warm_up_and_changes_no_run() {
         SeedRunner runner = runner(2);
-        runner.warmUpWith(new EarlyReference(2, run -> true), Branch.ofSeed(2), new Trace(), run -> {});
+        runner.warmUpWith(new EarlyReference(2, run -> true), RunSpec.ofSeed(2), new Trace(), run -> {});
         RunResult later = runner.run(INSPECTED_SEED, null);
         assertThat(events).hasSize(6).endsWith("begin 5", "end 5");
 

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.engine.search;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.PARTITION;
 import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
@@ -10,7 +12,6 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.Faults;
@@ -27,7 +28,6 @@ import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +49,7 @@ class BranchTest {
         }
     }
 
-    private static Run run(boolean hasWindow, Branch branch) {
+    private static Run run(boolean hasWindow, RunSpec spec) {
         List<Long> prefix = new ArrayList<>();
         Simulation chatter = sim -> {
             sim.after(
@@ -77,7 +77,7 @@ class BranchTest {
             }
             sim.note("size " + sim.pick("size", 1, 1_000_000));
         };
-        Sim sim = Simulator.play(chatter, branch, Budget.USUAL, new Trace());
+        Sim sim = Simulator.play(chatter, spec, Budget.USUAL, new Trace());
         assertThat(sim.violation()).isNull();
         return new Run(sim, prefix.get(0));
     }
@@ -93,9 +93,9 @@ class BranchTest {
     @ValueSource(booleans = {false, true})
     void branch_keeps_the_prefix_and_changes_the_later_faults(boolean hasWindow) {
         for (long seed = 1; seed <= 10; seed++) {
-            Run parent = run(hasWindow, Branch.ofSeed(seed));
-            Run child = run(hasWindow, Branch.of(parent.sim().plan(), new Reseed(MIDDLE, 1)));
-            Run sibling = run(hasWindow, Branch.of(parent.sim().plan(), new Reseed(MIDDLE, 2)));
+            Run parent = run(hasWindow, RunSpec.ofSeed(seed));
+            Run child = run(hasWindow, RunSpec.continuing(parent.sim().plan(), new Reseed(MIDDLE, 1)));
+            Run sibling = run(hasWindow, RunSpec.continuing(parent.sim().plan(), new Reseed(MIDDLE, 2)));
             assertThat(child.prefixHash()).isEqualTo(parent.prefixHash());
             assertThat(child.faults(true)).isNotEmpty().isEqualTo(parent.faults(true));
             assertThat(child.faults(false))
@@ -110,29 +110,29 @@ class BranchTest {
     @ValueSource(booleans = {false, true})
     void text_of_its_plan_replays_a_branch_of_a_branch(boolean hasWindow) throws PlanFormatException {
         for (long seed = 1; seed <= 10; seed++) {
-            Run run = run(hasWindow, Branch.ofSeed(seed));
+            Run run = run(hasWindow, RunSpec.ofSeed(seed));
             for (long at : new long[] {MIDDLE / 2, MIDDLE}) {
-                run = run(hasWindow, Branch.of(run.sim().plan(), new Reseed(at, -seed)));
+                run = run(hasWindow, RunSpec.continuing(run.sim().plan(), new Reseed(at, -seed)));
             }
             String text = PlanText.write(run.sim().plan());
             assertThat(text).contains("\nreseed at=2000000000 salt=" + -seed + "\n");
-            assertThat(run(hasWindow, Branch.replaying(PlanText.read(text))).hash())
+            assertThat(run(hasWindow, RunSpec.replaying(PlanText.read(text))).hash())
                     .isEqualTo(run.hash());
         }
     }
 
     @Test
     void plan_of_a_run_that_hangs_describes_the_same_kind_of_run() {
-        Plan plan = Branch.ofSeed(1).given();
-        for (Branch branch : List.of(
-                Branch.ofSeed(1),
-                Branch.withoutFaults(1),
-                new Branch.Swept(1, Script.EMPTY),
-                Branch.of(plan, new Reseed(MIDDLE, 1)),
-                Branch.replaying(plan))) {
-            Branch again = Branch.replaying(branch.asPlan());
-            assertThat(again).hasSameClassAs(branch);
-            assertThat(again.generatesFrom()).isEqualTo(branch.generatesFrom());
+        Plan plan = RunSpec.ofSeed(1).given();
+        for (RunSpec spec : List.of(
+                RunSpec.ofSeed(1),
+                RunSpec.withoutFaults(1),
+                RunSpec.swept(1, Script.EMPTY),
+                RunSpec.continuing(plan, new Reseed(MIDDLE, 1)),
+                RunSpec.replaying(plan))) {
+            RunSpec again = RunSpec.replaying(spec.asPlan());
+            assertThat(again).hasSameClassAs(spec);
+            assertThat(again.generatesFrom()).isEqualTo(spec.generatesFrom());
         }
     }
 
@@ -141,20 +141,20 @@ class BranchTest {
         Fault pause = new Fault.AtSite(1, "@00000001", 1, new Fault.Pause(1, 5));
         Script early = new Script(1, Optional.empty(), List.of(new Script.Line(0, "planned", pause)));
         Script late = new Script(0, Optional.empty(), List.of(new Script.Line(7, "planned", pause)));
-        Branch series = new Branch.Swept(1, Script.ofSeries(List.of(early, late)))
-                .withKnobs(Map.of(Branch.LIGHT_LOAD_KNOB, "true"));
+        RunSpec series = RunSpec.swept(1, Script.ofSeries(List.of(early, late)))
+                .withLoad(RunSpec.Load.LIGHT);
 
-        assertThat(Branch.replaying(PlanText.read(PlanText.write(series.asPlan()))))
+        assertThat(RunSpec.replaying(PlanText.read(PlanText.write(series.asPlan()))))
                 .isEqualTo(series);
-        assertThatThrownBy(() -> Branch.replaying(series.asPlan().withKnob(Branch.SERIES_KNOB, "1")))
+        assertThatThrownBy(() -> RunSpec.replaying(series.asPlan().withKnob(Knob.SERIES_IN_WINDOWS, "1")))
                 .hasMessageContaining("one window for each fault");
     }
 
     @Test
     void reseed_line_changes_the_streams_that_already_exist() {
-        Plan quiet = Branch.ofSeed(1).given();
-        Run plain = run(false, Branch.replaying(quiet));
-        Run reseeded = run(false, Branch.replaying(quiet.withReseeds(List.of(new Reseed(MIDDLE, 0)))));
+        Plan quiet = RunSpec.ofSeed(1).given();
+        Run plain = run(false, RunSpec.replaying(quiet));
+        Run reseeded = run(false, RunSpec.replaying(quiet.withReseeds(List.of(new Reseed(MIDDLE, 0)))));
         assertThat(reseeded.prefixHash()).isEqualTo(plain.prefixHash());
         assertThat(reseeded.hash()).isNotEqualTo(plain.hash());
     }
@@ -162,7 +162,7 @@ class BranchTest {
     @Test
     void shrinker_removes_the_reseeds_that_a_failure_does_not_need() {
         Reseed needed = new Reseed(20, 2);
-        Plan plan = Branch.ofSeed(1).given().withReseeds(List.of(new Reseed(10, 1), needed, new Reseed(30, 3)));
+        Plan plan = RunSpec.ofSeed(1).given().withReseeds(List.of(new Reseed(10, 1), needed, new Reseed(30, 3)));
         assertThat(Shrinker.shrink(plan, part -> part.reseeds().contains(needed), 100)
                         .reseeds())
                 .containsExactly(needed);

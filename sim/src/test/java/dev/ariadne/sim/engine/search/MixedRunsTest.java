@@ -1,10 +1,10 @@
 package dev.ariadne.sim.engine.search;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.engine.search.RecordedRun.OUTAGE;
 import static dev.ariadne.sim.engine.search.RecordedRun.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -104,7 +104,7 @@ class MixedRunsTest {
         sweep.ended(sweep.next(1).orElseThrow(), run);
         List<StageCounts.StageReport> stages = sweep.report(1).stages();
 
-        Branch.Swept mixed = sweep.next(2).orElseThrow();
+        RunSpec mixed = sweep.next(2).orElseThrow();
         sweep.ended(mixed, run);
 
         assertThat(mixed.script().lines())

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.engine.search;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.nemesis.FaultKind.CLOCK_JUMP;
 import static dev.ariadne.sim.nemesis.FaultKind.CUT_LINK;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -31,7 +31,7 @@ class SweepOrderTest {
         return sweep;
     }
 
-    private static List<Fault> faultsOf(Branch.Swept run) {
+    private static List<Fault> faultsOf(RunSpec run) {
         return run.script().lines().stream()
                 .map(line -> FaultVariants.immediate(line.fault()))
                 .toList();
@@ -49,7 +49,7 @@ class SweepOrderTest {
     void round_waits_for_its_run_without_faults() {
         Sweep sweep = new Sweep(FIRST_SEED, 0, 1);
 
-        Branch.Swept calm = sweep.next(1).orElseThrow();
+        RunSpec calm = sweep.next(1).orElseThrow();
         assertThat(calm.given().seed()).isEqualTo(FIRST_SEED);
         assertThat(calm.script()).isEqualTo(Script.EMPTY);
         assertThat(sweep.next(2)).isEmpty();
@@ -85,8 +85,8 @@ class SweepOrderTest {
                 new RecordedRun(RESET).sends(1, 2, 1, 5).survey());
         List<Long> seeds = new ArrayList<>();
         while (sweep.hasTrialsLeft()) {
-            Branch.Swept run = sweep.next(7).orElseThrow();
-            seeds.add(run.given().seed());
+            RunSpec run = sweep.next(7).orElseThrow();
+            seeds.add(run.seed());
             sweep.ended(run, new RecordedRun(RESET).survey());
         }
 

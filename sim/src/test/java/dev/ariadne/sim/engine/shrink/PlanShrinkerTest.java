@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.shrink;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.batch.Diagnoser;
@@ -18,7 +19,6 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -64,16 +64,16 @@ class PlanShrinkerTest {
         }
 
         @Override
-        protected Ended play(Branch branch, Trace trace) {
+        protected Ended play(RunSpec spec, Trace trace) {
             Simulation test = sim -> {
                 runs.incrementAndGet();
-                sim.planned(branch.given());
+                sim.planned(spec.given());
                 sim.runFor(Duration.ofNanos(10));
-                String failed = check.apply(branch.given());
+                String failed = check.apply(spec.given());
                 failures.addAndGet(failed.isEmpty() ? 0 : 1);
                 sim.always(failed.isEmpty() ? "passes" : failed, failed.isEmpty(), () -> "as planned");
             };
-            return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), branch.given());
+            return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), spec.given());
         }
 
         @Override
@@ -204,11 +204,11 @@ class PlanShrinkerTest {
                         new ReplayLine(Object::toString, Map.of()),
                         Options.UNLIMITED) {
                     @Override
-                    protected Ended play(Branch branch, Trace trace) {
+                    protected Ended play(RunSpec spec, Trace trace) {
                         Simulation test = sim -> {
                             runs.incrementAndGet();
                             sim.start(1, host -> (from, message) -> {});
-                            sim.faults(branch.given().faults());
+                            sim.faults(spec.given().faults());
                             for (int pass = 1; pass <= 101; pass++) {
                                 sim.runFor(Duration.ofMillis(1));
                                 Simulator.of(sim)
@@ -220,9 +220,9 @@ class PlanShrinkerTest {
                                                 2,
                                                 sim.world().now());
                             }
-                            sim.always("check", !branch.given().faults().contains(faults.get(99)), () -> "as planned");
+                            sim.always("check", !spec.given().faults().contains(faults.get(99)), () -> "as planned");
                         };
-                        return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), branch.given());
+                        return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), spec.given());
                     }
                 };
         RunResult failed = runner.run(1, WHOLE.withFaults(faults));

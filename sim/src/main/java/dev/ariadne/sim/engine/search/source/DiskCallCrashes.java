@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.search.DiskCallTrials;
 import dev.ariadne.sim.engine.settings.BadSettingException;
@@ -20,7 +21,7 @@ public final class DiskCallCrashes implements Scheduler.Source {
     private final String option;
     private final SeedSupply seeds;
     private final Predicate<RunResult> isAccepted;
-    private final Queue<Branch> crashes = new ArrayDeque<>();
+    private final Queue<RunSpec> crashes = new ArrayDeque<>();
     private boolean awaitsCalls;
     private long runs;
     private long calls;
@@ -28,7 +29,7 @@ public final class DiskCallCrashes implements Scheduler.Source {
     private long tried;
 
     /** The crashes whose runs have begun and have no result yet. */
-    private final List<Branch> running = new ArrayList<>();
+    private final List<RunSpec> running = new ArrayList<>();
 
     /** @param option the option that selected this source, for error messages */
     public DiskCallCrashes(String option, SeedSupply seeds, Predicate<RunResult> isAccepted) {
@@ -43,22 +44,22 @@ public final class DiskCallCrashes implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         if (!crashes.isEmpty() || awaitsCalls || !seeds.hasNext()) {
-            Optional<Branch> crash = Optional.ofNullable(crashes.poll());
+            Optional<RunSpec> crash = Optional.ofNullable(crashes.poll());
             crash.ifPresent(running::add);
             return crash;
         }
         awaitsCalls = true;
-        return Optional.of(Branch.withoutFaults(seeds.take()));
+        return Optional.of(RunSpec.withoutFaults(seeds.take()));
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
-        if (running.remove(branch) && !(run instanceof RunResult.Skipped)) {
+    public void ended(RunSpec spec, RunResult run) {
+        if (running.remove(spec) && !(run instanceof RunResult.Skipped)) {
             tried++;
         }
-        if (!(branch instanceof Branch.Calm) || branch.hasRaces()) {
+        if (!(spec.branch() instanceof Branch.Calm) || spec.hasRaces()) {
             return;
         }
         awaitsCalls = false;
@@ -77,7 +78,7 @@ public final class DiskCallCrashes implements Scheduler.Source {
         }
         calls += all.size();
         DiskCallTrials.crashesAt(all).stream()
-                .map(crash -> Branch.replaying(run.plan().withFaults(List.of(crash))))
+                .map(crash -> RunSpec.replaying(run.plan().withFaults(List.of(crash))))
                 .forEach(crashes::add);
         planned += crashes.size();
         runs += 1 + crashes.size();

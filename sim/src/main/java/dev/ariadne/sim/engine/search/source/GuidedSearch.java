@@ -1,5 +1,7 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.nemesis.Branch;
@@ -94,13 +96,13 @@ public final class GuidedSearch implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         if (fresh() == 0 || !seeds.hasNext()) {
             return Optional.empty();
         } else if (!saved.isEmpty()) {
             replayed++;
             seeds.forfeit();
-            return Optional.of(Branch.replaying(saved.remove()));
+            return Optional.of(RunSpec.replaying(saved.remove()));
         }
         // At least half of the other runs are new seeds, which limits the loss if the signals are unrelated to the bug.
         Target target = continuations >= fresh() ? null : leastVisited();
@@ -111,7 +113,7 @@ public final class GuidedSearch implements Scheduler.Source {
         seeds.forfeit();
         Start start = target.starts.get(draws.nextInt(target.starts.size()));
         start.path().forEach(onPath -> onPath.visits++);
-        return Optional.of(Branch.of(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000))));
+        return Optional.of(RunSpec.continuing(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000))));
     }
 
     /** Returns null if every signal is so common that a new seed is about as likely to reach it. */
@@ -131,23 +133,23 @@ public final class GuidedSearch implements Scheduler.Source {
 
     /** A run that has failed is not continued, since its continuations would mostly repeat the failure. */
     @Override
-    public void ended(Branch branch, RunResult result) {
-        if (!result.hasPassed() || branch.isHarsh() || branch.hasRaces() || branch.searchesDataRaces()) {
+    public void ended(RunSpec spec, RunResult result) {
+        if (!result.hasPassed() || spec.isHarsh() || spec.hasRaces() || spec.searchesDataRaces()) {
             return;
         }
         Plan played = result.plan();
         Signals signals = Objects.requireNonNull(result.trace().signals());
         // A continuation of a planned schedule would be partly planned and partly random, which no plan can replay.
-        if (Scheduling.of(played.knobs()) == Scheduling.PLANNED) {
+        if (Scheduling.parse(played.knob(Knob.SCHEDULING)) == Scheduling.PLANNED) {
             return;
         }
-        if (branch instanceof Branch.Replay) {
-            passedAgain.add(branch.given());
+        if (spec.branch() instanceof Branch.Replay) {
+            passedAgain.add(spec.given());
         }
         int run = learned++;
         Map<Long, List<Target>> paths = new TreeMap<>();
         signals.firstTimes().forEach((name, time) -> {
-            if (!branch.generatesFaults() || time >= branch.generatesFrom()) {
+            if (!spec.generatesFaults() || time >= spec.generatesFrom()) {
                 Start start = new Start(
                         run, played, time, paths.computeIfAbsent(time / PATH_NANOS, any -> new ArrayList<>()));
                 Target target = targets.computeIfAbsent(name, any -> new Target(start));

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import java.util.Optional;
 
 /** Proposes the runs in which the requests for one entity race, once a run has shown that the test checks its effects. */
@@ -39,22 +39,22 @@ public final class RaceRuns implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         // A run reports only one new finding, so it may have had more.
         int due = Math.min(seeds.all.size(), 1 + seeds.used() / SEEDS_PER_RUN + newFindings);
         return checksEffects && proposed < due
-                ? Optional.of(Branch.withRaces(seeds.all.get(proposed++)))
+                ? Optional.of(RunSpec.withRaces(seeds.all.get(proposed++)))
                 : Optional.empty();
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
-        hasRaced |= branch.hasRaces();
+    public void ended(RunSpec spec, RunResult run) {
+        hasRaced |= spec.hasRaces();
         hasResult |= !(run instanceof Skipped);
         if (run instanceof Ended ended) {
             Simulator simulator = Simulator.of(ended.sim());
             checksEffects |= simulator.checksEffects();
-            newFindings += branch.hasRaces()
+            newFindings += spec.hasRaces()
                             && !run.hasPassed()
                             && !simulator.alarms().verdict().hasOnlyKnownFindings()
                     ? 1

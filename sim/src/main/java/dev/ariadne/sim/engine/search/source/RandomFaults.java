@@ -1,9 +1,8 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
-import dev.ariadne.sim.nemesis.Branch;
-import java.util.Map;
 import java.util.Optional;
 
 /** Proposes the ordinary runs, whose seeds generate their faults. They find shallow bugs cheaply, and combine faults that the sweep does not. */
@@ -28,20 +27,20 @@ public final class RandomFaults implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         if (!seeds.hasNext()) {
             return Optional.empty();
         }
         // The costs are still unknown, and the full load of a large service could use up a whole job.
         boolean isFirst = seeds.used() == exact && leading > 0;
-        Branch run = Branch.ofSeed(seeds.take());
-        return Optional.of(isFirst ? run.withKnobs(Map.of(Branch.LIGHT_LOAD_KNOB, Branch.IF_COSTLY)) : run);
+        RunSpec run = RunSpec.ofSeed(seeds.take());
+        return Optional.of(isFirst ? run.withLoad(RunSpec.Load.LIGHT_IF_COSTLY) : run);
     }
 
     /** If the first seed has needed a light load, further seeds with the full load would delay the sweep for minutes. */
     @Override
-    public void ended(Branch branch, RunResult run) {
-        if (run instanceof Ended && run.plan().knobs().containsKey(Branch.LIGHT_LOAD_KNOB)) {
+    public void ended(RunSpec spec, RunResult run) {
+        if (run instanceof Ended && RunSpec.replaying(run.plan()).load() == RunSpec.Load.LIGHT) {
             leading = 0;
         }
     }

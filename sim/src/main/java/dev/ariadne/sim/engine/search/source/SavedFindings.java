@@ -1,7 +1,7 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,10 +16,10 @@ public final class SavedFindings implements Scheduler.Source {
     private final List<Plan> unrepeated;
 
     /** @param isAllowed returns whether this job's options permit a run. The other plans are kept for a later job. */
-    public SavedFindings(List<Plan> plans, Predicate<Branch> isAllowed) {
+    public SavedFindings(List<Plan> plans, Predicate<RunSpec> isAllowed) {
         unrepeated = new ArrayList<>(plans);
         waiting = new ArrayDeque<>(plans);
-        waiting.removeIf(plan -> !isAllowed.test(Branch.replaying(plan)));
+        waiting.removeIf(plan -> !isAllowed.test(RunSpec.replaying(plan)));
     }
 
     @Override
@@ -33,13 +33,13 @@ public final class SavedFindings implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
-        return Optional.ofNullable(waiting.poll()).map(Branch::replaying);
+    public Optional<RunSpec> next() {
+        return Optional.ofNullable(waiting.poll()).map(RunSpec::replaying);
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
-        unrepeated.removeIf(plan -> Branch.replaying(plan).equals(branch));
+    public void ended(RunSpec spec, RunResult run) {
+        unrepeated.removeIf(plan -> RunSpec.replaying(plan).equals(spec));
     }
 
     public List<Plan> unrepeated() {

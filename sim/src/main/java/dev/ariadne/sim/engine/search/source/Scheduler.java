@@ -1,11 +1,11 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.math.StatsAccumulator;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
@@ -62,10 +62,10 @@ public final class Scheduler implements RunSource {
         }
     }
 
-    private record Chosen(Account account, Branch branch, Branch played) {}
+    private record Chosen(Account account, RunSpec spec, RunSpec played) {}
 
     private final List<Account> accounts;
-    private final BiFunction<Branch, Boolean, Branch> knobs;
+    private final BiFunction<RunSpec, Boolean, RunSpec> knobs;
     private final Queue<Chosen> running = new ArrayDeque<>();
     private final StatsAccumulator work = new StatsAccumulator();
 
@@ -73,13 +73,13 @@ public final class Scheduler implements RunSource {
      * @param sources the earlier source wins a tie
      * @param knobs adds the knobs of the variations and of the known findings to a run, given whether that run has the weight {@link Source#FIRST}
      */
-    public Scheduler(List<Source> sources, BiFunction<Branch, Boolean, Branch> knobs) {
+    public Scheduler(List<Source> sources, BiFunction<RunSpec, Boolean, RunSpec> knobs) {
         accounts = sources.stream().map(Account::new).toList();
         this.knobs = knobs;
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         if (running.size() >= lookahead()) {
             return Optional.empty();
         }
@@ -88,13 +88,13 @@ public final class Scheduler implements RunSource {
                 .toList();
         for (Account account : order) {
             double charge = chargeOf(account);
-            Optional<Branch> run = account.source.next();
+            Optional<RunSpec> run = account.source.next();
             if (run.isPresent()) {
                 for (Account idle : order.subList(0, order.indexOf(account))) {
                     idle.used = Math.max(idle.used, account.used); // an idle source saves no turns for later
                 }
                 account.used += charge;
-                Branch played = knobs.apply(run.get(), charge == 0);
+                RunSpec played = knobs.apply(run.get(), charge == 0);
                 running.add(new Chosen(account, run.get(), played));
                 return Optional.of(played);
             } else if (account.source.keepsTurn() && !running.isEmpty()) {
@@ -123,18 +123,18 @@ public final class Scheduler implements RunSource {
     }
 
     @Override
-    public void cancel(Predicate<Branch> condition) {
+    public void cancel(Predicate<RunSpec> condition) {
         running.removeIf(each -> condition.test(each.played));
     }
 
     @Override
-    public void ended(Branch played, RunResult run) {
+    public void ended(RunSpec played, RunResult run) {
         Chosen chosen = running.remove();
         if (run instanceof Ended ended) {
             long counted = Simulator.of(ended.sim()).work();
             chosen.account.work.add((double) counted);
             work.add((double) counted);
         }
-        accounts.forEach(account -> account.source.ended(chosen.branch, run));
+        accounts.forEach(account -> account.source.ended(chosen.spec, run));
     }
 }

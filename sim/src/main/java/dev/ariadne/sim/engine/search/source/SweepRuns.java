@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
@@ -7,7 +8,6 @@ import dev.ariadne.sim.engine.search.Survey;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -70,9 +70,9 @@ public final class SweepRuns implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
-        Optional<Branch> run =
-                hasWindows && seeds.hasNext() ? sweep.next(seeds.peek()).map(Branch.class::cast) : Optional.empty();
+    public Optional<RunSpec> next() {
+        Optional<RunSpec> run =
+                hasWindows && seeds.hasNext() ? sweep.next(seeds.peek()) : Optional.empty();
         if (run.isPresent()) {
             seeds.take();
             proposedRuns++;
@@ -81,16 +81,16 @@ public final class SweepRuns implements Scheduler.Source {
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
+    public void ended(RunSpec spec, RunResult run) {
         hasResult |= !(run instanceof Skipped);
         if (run instanceof Ended ended && (hasMachines || ended.sim().hasMachines())) {
             hasMachines = true;
-            isLight |= run.plan().knobs().containsKey(Branch.LIGHT_LOAD_KNOB);
+            isLight |= RunSpec.replaying(run.plan()).load() == RunSpec.Load.LIGHT;
             hasWindows |= suits(ended.sim());
             Survey survey = ended.survey(run.hasPassed()
                     || Simulator.of(ended.sim()).alarms().verdict().hasOnlyKnownFindings()
                     || isAccepted.test(run));
-            sweep.ended(branch, run instanceof Skipped ? survey.skipped() : survey);
+            sweep.ended(spec, run instanceof Skipped ? survey.skipped() : survey);
             lacksTrials = awaitsFirstTrials();
         }
     }

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.schedule.DenseStyle;
 import java.util.Optional;
 
@@ -59,23 +59,23 @@ public final class ThreadSchedules implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         int all = seeds.all.size();
         boolean mayReload = allowsDataRaces && (work >= BOOTS_BEFORE_RELOADING * boot || !seeds.hasNext());
         int due = Math.max(seeds.hasNext() ? 0 : DATA_RACE_RUNS_MIN, seeds.used() / SEEDS_PER_DATA_RACE_RUN);
         if (repeatsSeeds && hasConcurrentOwnCode && mayReload && repeatedSeeds < Math.min(due, all)) {
-            return Optional.of(Branch.ofSeed(seeds.all.get(repeatedSeeds++)).searchingDataRaces());
+            return Optional.of(RunSpec.ofSeed(seeds.all.get(repeatedSeeds++)).searchingDataRaces());
         } else if (!hasWorkload || !allowsDenseRuns || denseRuns >= (hasFaults ? all - all / 2 : all)) {
             return Optional.empty();
         }
         int index = denseRuns++;
-        Branch run = Branch.dense(seeds.all.get(index), index % 2 == 0 ? DenseStyle.HOLDS : DenseStyle.STALLS);
+        RunSpec run = RunSpec.dense(seeds.all.get(index), index % 2 == 0 ? DenseStyle.HOLDS : DenseStyle.STALLS);
         return Optional.of(mayReload && index % DATA_RACES_ONE_IN == 2 ? run.searchingDataRaces() : run);
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
-        hasSearchedDataRaces |= branch.searchesDataRaces();
+    public void ended(RunSpec spec, RunResult run) {
+        hasSearchedDataRaces |= spec.searchesDataRaces();
         if (!(run instanceof Ended ended)) {
             allowsDenseRuns = false; // each further one could take the whole time limit too
             return;

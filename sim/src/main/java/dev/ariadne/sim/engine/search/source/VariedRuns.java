@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.search.source;
 
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Failed;
@@ -28,7 +29,7 @@ public final class VariedRuns implements Scheduler.Source {
     private final SeedSupply seeds;
     private final boolean isOn;
     private final boolean variesSearch;
-    private final Queue<Branch> controls = new ArrayDeque<>();
+    private final Queue<RunSpec> controls = new ArrayDeque<>();
 
     /** Whether each seed of the sweep is varied. The sweep uses a seed again to repeat its run exactly. */
     private final Map<Long, Boolean> sweptSeeds = new TreeMap<>();
@@ -51,20 +52,20 @@ public final class VariedRuns implements Scheduler.Source {
     }
 
     /** Adds variations to a run of another source, if it is due. The runs that record the steps for the sweep stay regular. */
-    public Branch vary(Branch run) {
+    public RunSpec vary(RunSpec run) {
         if (!isOn || !hasMachines) {
             return run;
         } else if (run.isDense()) {
             return denseRuns++ % 3 == 1 ? run.varied() : run; // the styles of dense runs have the periods 2 and 4
         }
-        if (run instanceof Branch.Swept swept) {
+        if (run.branch() instanceof Branch.Swept swept) {
             boolean isVaried = variesSearch
                     && sweptSeeds.computeIfAbsent(
-                            run.given().seed(), seed -> swept.script().size() > 0 && sweepRuns++ % 2 == 0);
+                            run.seed(), seed -> swept.script().size() > 0 && sweepRuns++ % 2 == 0);
             return isVaried ? run.varied() : run;
         }
         // Only random runs generate the faults that a variation adds, and the leading ones are regular.
-        return variesSearch && run instanceof Branch.Fresh && randomRuns++ % 4 != 3 ? run.varied() : run;
+        return variesSearch && run.branch() instanceof Branch.Fresh && randomRuns++ % 4 != 3 ? run.varied() : run;
     }
 
     /** Returns whether a complete search would have varied runs, but none has ended so far. */
@@ -88,26 +89,26 @@ public final class VariedRuns implements Scheduler.Source {
     }
 
     @Override
-    public Optional<Branch> next() {
+    public Optional<RunSpec> next() {
         int due = Math.max(seeds.hasNext() ? 0 : REPETITIONS_MIN, seeds.used() / SEEDS_PER_REPETITION);
         if (controls.isEmpty() && repeatsSeeds && hasMachines && repetitions < Math.min(due, seeds.all.size())) {
-            return Optional.of(Branch.ofSeed(seeds.all.get(repetitions++)).varied());
+            return Optional.of(RunSpec.ofSeed(seeds.all.get(repetitions++)).varied());
         }
         return Optional.ofNullable(controls.poll());
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
+    public void ended(RunSpec spec, RunResult run) {
         hasResult |= !(run instanceof Skipped);
         if (!(run instanceof Ended ended)) {
             repeatsSeeds = false; // each further run could take the whole time limit too
             return;
         }
-        hasVariedResult |= branch.isVaried();
+        hasVariedResult |= spec.isVaried();
         hasMachines |= ended.sim().hasMachines();
         // The sweep may have taken this seed. If its regular run fails too, the failure is more than a warning.
-        if (repeatsSeeds && run instanceof Failed && branch instanceof Branch.Fresh && branch.isVaried()) {
-            controls.add(Branch.ofSeed(run.seed()));
+        if (repeatsSeeds && run instanceof Failed && spec.branch() instanceof Branch.Fresh && spec.isVaried()) {
+            controls.add(RunSpec.ofSeed(run.seed()));
         }
     }
 }
