@@ -78,7 +78,7 @@ final class BatchSearch {
         version = progressFile != null && sources.sweepObstacle == null
                 ? new ProgramVersion(resumed, runner, options)
                 : null;
-        search = new Search(runner, sources.scheduler, runner.hang, this::ended)
+        search = new Search(runner, sources.runs, runner.hang, this::ended)
                 .revising(batch.acceptance::revise)
                 .followingUp(reports::followUpOf);
     }
@@ -131,7 +131,7 @@ final class BatchSearch {
 
     /** Records a run, and returns whether the search continues. */
     private boolean ended(RunSpec spec, RunResult run) {
-        Scheduler.Source source = sources.scheduler.sourceOfOldestRun();
+        Scheduler.Source source = sources.runs.sourceOfOldestRun();
         if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(spec.given(), run)) {
             results.remarks.add("warning: The failing plan of seed " + run.seed()
                     + " from an earlier job was dropped, because the test now permits fewer faults. To replay it: "

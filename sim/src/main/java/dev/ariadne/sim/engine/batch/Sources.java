@@ -1,8 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.run.Plans;
 import dev.ariadne.sim.engine.search.Sweep;
@@ -18,13 +15,13 @@ import dev.ariadne.sim.engine.search.source.SeedSupply;
 import dev.ariadne.sim.engine.search.source.SweepRuns;
 import dev.ariadne.sim.engine.search.source.ThreadSchedules;
 import dev.ariadne.sim.engine.search.source.VariedRuns;
+import dev.ariadne.sim.engine.search.source.RunModifier;
+import dev.ariadne.sim.engine.search.source.VariedRuns.Share;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Shard;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +33,9 @@ final class Sources {
     /** A smaller batch has only random seeds. */
     private static final int SWEEP_SEEDS_MIN = 8;
 
-    final Scheduler scheduler;
+    /** Supplies the runs of all sources, as the runner performs them. */
+final RunModifier runs;
+
     final SavedFindings saved;
     final SweepRuns sweep;
     final ThreadSchedules threads;
@@ -48,12 +47,11 @@ final class Sources {
 
     private final @Nullable GuidedSearch guided;
     private final @Nullable DiskCallCrashes crashes;
-    private final boolean detectsRaces;
-    private final Multiset<Class<?>> runsOfKind = HashMultiset.create();
+    
 
     Sources(SeedBatch batch, SweepProgress resumed, Findings findings) {
         Options options = batch.options;
-        detectsRaces = batch.runner.testClass().isPresent();
+        
         SeedSelection selection = batch.selection;
         SeedSupply seeds = new SeedSupply(selection.seeds());
         crashes = batch.isCrashTest
@@ -72,11 +70,8 @@ final class Sources {
                 && options.get(SimOption.DATA_RACES).isEmpty();
         threads = new ThreadSchedules(seeds, selection.count(), isDense, addsDataRaces);
         races = new RaceRuns(seeds);
-        boolean varies = plans.support(SimOption.VARY)
-                && options.isOn(SimOption.VARY, true)
-                && crashes == null
-                && !isList(options);
-        varied = new VariedRuns(seeds, selection.count(), varies, sweeps && batch.runner.isStrict());
+        Share share = shareOfVariedRuns(batch, sweeps);
+varied = new VariedRuns(seeds, selection.count(), share);
         saved = new SavedFindings(
                 resumed.findings(),
                 run -> (isDense || !run.isDense())
@@ -103,19 +98,16 @@ final class Sources {
             all.addAll(sweeps ? List.of(sweep, threads, varied) : List.of(threads, varied));
             Optional.ofNullable(guided).ifPresent(all::add);
         }
-        scheduler = new Scheduler(
-                all,
-                (run, isFirst) ->
-                        findings.continuePastKnown(isFirst ? run : sample(varied.vary(run)), isFirst || !sweeps));
-    }
+        runs = new RunModifier(new Scheduler(all), findings, new RunModifier.Settings(share, /* detectsRaces= */ batch.runner.testClass().isPresent(), /* keepsSeedsExact= */ !sweeps));
+}
 
-    /** Gives some runs of the sweep and some runs without faults the detector of data races. The runner samples the random seeds. */
-    private RunSpec sample(RunSpec run) {
-        boolean isDue = runsOfKind.add(run.branch().getClass(), 1) % RaceCheck.ONE_IN == 0 || run.searchesDataRaces();
-        return detectsRaces && isDue && (run.isSwept() || run.branch() instanceof Branch.Calm)
-                ? run.withRaceDetector()
-                : run;
-    }
+/** The seeds of a batch without a sweep must run exactly as they are. */
+private static Share shareOfVariedRuns(SeedBatch batch, boolean sweeps) {
+if (!batch.runner.plans().support(SimOption.VARY) || !batch.options.isOn(SimOption.VARY, true) || batch.isCrashTest || isList(batch.options)) {
+return Share.NONE;
+}
+return sweeps && batch.runner.isStrict() ? Share.HALF : Share.FEW;
+}
 
     static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {
         boolean crashes = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());

@@ -6,19 +6,15 @@ import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.harness.Simulator;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
 
 /**
  * Shares a search among its sources. The next run comes from the source that has used the least for its weight. A search can be limited by seeds or by
  * time, so a source is charged either its runs or its counted work, whichever is the larger share.
  */
-public final class Scheduler implements RunSource {
+public final class Scheduler {
     /**
      * A run is chosen when the run this many places earlier has ended, regardless of the number of threads. A higher value keeps more threads busy, but
      * the sources learn later. The value grows by one in {@link #LOOKAHEAD_GROWTH} runs.
@@ -62,25 +58,22 @@ public final class Scheduler implements RunSource {
         }
     }
 
-    private record Chosen(Account account, RunSpec spec, RunSpec played) {}
+    /** @param isLeading whether the run has the weight {@link Source#FIRST} */
+record Turn(Source source, RunSpec run, boolean isLeading) {}
 
     private final List<Account> accounts;
-    private final BiFunction<RunSpec, Boolean, RunSpec> knobs;
-    private final Queue<Chosen> running = new ArrayDeque<>();
+    
     private final StatsAccumulator work = new StatsAccumulator();
 
-    /**
-     * @param sources the earlier source wins a tie
-     * @param knobs adds the knobs of the variations and of the known findings to a run, given whether that run has the weight {@link Source#FIRST}
-     */
-    public Scheduler(List<Source> sources, BiFunction<RunSpec, Boolean, RunSpec> knobs) {
+    /** @param sources the earlier source wins a tie */
+public Scheduler(List<Source> sources) {
         accounts = sources.stream().map(Account::new).toList();
-        this.knobs = knobs;
+        
     }
 
-    @Override
-    public Optional<RunSpec> next() {
-        if (running.size() >= lookahead()) {
+    /** @param running the number of chosen runs whose results are still to come */
+Optional<Turn> next(int running) {
+if (running >= lookahead()) {
             return Optional.empty();
         }
         List<Account> order = accounts.stream()
@@ -94,10 +87,8 @@ public final class Scheduler implements RunSource {
                     idle.used = Math.max(idle.used, account.used); // an idle source saves no turns for later
                 }
                 account.used += charge;
-                RunSpec played = knobs.apply(run.get(), charge == 0);
-                running.add(new Chosen(account, run.get(), played));
-                return Optional.of(played);
-            } else if (account.source.keepsTurn() && !running.isEmpty()) {
+                return Optional.of(new Turn(account.source, run.get(), charge == 0));
+            } else if (account.source.keepsTurn() && running > 0) {
                 break;
             }
         }
@@ -117,24 +108,12 @@ public final class Scheduler implements RunSource {
         return runs / account.source.weight();
     }
 
-    /** Returns the source of the run whose result is the next one. */
-    public Source sourceOfOldestRun() {
-        return running.element().account.source;
-    }
-
-    @Override
-    public void cancel(Predicate<RunSpec> condition) {
-        running.removeIf(each -> condition.test(each.played));
-    }
-
-    @Override
-    public void ended(RunSpec played, RunResult run) {
-        Chosen chosen = running.remove();
+    void ended(Turn turn, RunResult run) {
         if (run instanceof Ended ended) {
             long counted = Simulator.of(ended.sim()).work();
-            chosen.account.work.add((double) counted);
+            accounts.stream().filter(account -> account.source.equals(turn.source)).forEach(account -> account.work.add((double) counted));
             work.add((double) counted);
         }
-        accounts.forEach(account -> account.source.ended(chosen.spec, run));
+        accounts.forEach(account -> account.source.ended(turn.run, run));
     }
 }

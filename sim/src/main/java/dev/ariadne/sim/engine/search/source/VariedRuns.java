@@ -8,17 +8,15 @@ import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.world.Variations;
 import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.TreeMap;
 
 /**
- * Decides which runs have {@linkplain Variations variations}.
+ * Proposes the additional runs with {@linkplain Variations variations}.
  *
- * <p>A failure that needs a variation only warns unless the test is strict. A variation also changes the timing of its run, so no single repetition
- * shows whether a failure needs it. If the seeds of an ordinary test had variations, a rare bug could therefore become a warning. Such a test gets a few
- * additional runs instead. A strict test fails in both cases, so about half of the runs of its search have variations.
+ * <p>A failure that needs a variation only warns by default. A variation also changes the timing of its run, so no single repetition shows whether a
+ * failure needs it. If the seeds of an ordinary test had variations, a rare bug could therefore become a warning. Such a test gets a few additional runs
+ * instead. If every warning fails the test, the {@link RunModifier} can safely vary the runs of the other sources.
  */
 public final class VariedRuns implements Scheduler.Source {
     /** A batch repeats one in this many seeds with variations. A smaller batch repeats none. */
@@ -26,51 +24,36 @@ public final class VariedRuns implements Scheduler.Source {
 
     private static final int REPETITIONS_MIN = 2;
 
+/** How many runs of a search have variations. */
+public enum Share {
+NONE,
+/** The search repeats a few seeds with variations, and varies some of its dense runs. */
+FEW,
+/** About half of the runs of the search have variations, so it repeats no seed. */
+HALF
+}
+
     private final SeedSupply seeds;
-    private final boolean isOn;
-    private final boolean variesSearch;
+    private final Share share;
     private final Queue<RunSpec> controls = new ArrayDeque<>();
 
-    /** Whether each seed of the sweep is varied. The sweep uses a seed again to repeat its run exactly. */
-    private final Map<Long, Boolean> sweptSeeds = new TreeMap<>();
+    
 
     private boolean repeatsSeeds;
     private boolean hasResult;
     private boolean hasMachines;
     private boolean hasVariedResult;
     private int repetitions;
-    private int sweepRuns;
-    private int randomRuns;
-    private int denseRuns;
+    
+public VariedRuns(SeedSupply seeds, long seedsOfAllShards, Share share) {
+this.seeds = seeds;
+this.share = share;
+repeatsSeeds = share == Share.FEW && seedsOfAllShards >= SEEDS_PER_REPETITION;
+}
 
-    /** @param variesSearch whether the test is strict, and its seeds need not run exactly as they are */
-    public VariedRuns(SeedSupply seeds, long seedsOfAllShards, boolean isOn, boolean variesSearch) {
-        this.seeds = seeds;
-        this.isOn = isOn;
-        this.variesSearch = variesSearch;
-        repeatsSeeds = isOn && !variesSearch && seedsOfAllShards >= SEEDS_PER_REPETITION;
-    }
-
-    /** Adds variations to a run of another source, if it is due. The runs that record the steps for the sweep stay regular. */
-    public RunSpec vary(RunSpec run) {
-        if (!isOn || !hasMachines) {
-            return run;
-        } else if (run.isDense()) {
-            return denseRuns++ % 3 == 1 ? run.varied() : run; // the styles of dense runs have the periods 2 and 4
-        }
-        if (run.branch() instanceof Branch.Swept swept) {
-            boolean isVaried = variesSearch
-                    && sweptSeeds.computeIfAbsent(
-                            run.seed(), seed -> swept.script().size() > 0 && sweepRuns++ % 2 == 0);
-            return isVaried ? run.varied() : run;
-        }
-        // Only random runs generate the faults that a variation adds, and the leading ones are regular.
-        return variesSearch && run.branch() instanceof Branch.Fresh && randomRuns++ % 4 != 3 ? run.varied() : run;
-    }
-
-    /** Returns whether a complete search would have varied runs, but none has ended so far. */
+/** Returns whether a complete search would have varied runs, but none has ended so far. */
     public boolean areLacking() {
-        return isOn && hasMachines && (repeatsSeeds || variesSearch) && !hasVariedResult;
+        return hasMachines && (repeatsSeeds || share == Share.HALF) && !hasVariedResult;
     }
 
     @Override

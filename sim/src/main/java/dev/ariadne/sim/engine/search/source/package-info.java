@@ -1,4 +1,7 @@
-/** The sources of a search's runs, and the {@link dev.ariadne.sim.engine.search.source.Scheduler} that shares the budget among them. */
+/**
+ * The sources of a search's runs. The {@link dev.ariadne.sim.engine.search.source.Scheduler} shares the budget among them, and the {@link
+ * dev.ariadne.sim.engine.search.source.RunModifier} then completes each chosen run.
+ */
 @Internal
 @NullMarked
 package dev.ariadne.sim.engine.search.source;
