@@ -1,7 +1,5 @@
 package programs;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +13,9 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.io.File;
 import java.io.IOException;

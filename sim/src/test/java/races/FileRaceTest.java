@@ -1,12 +1,12 @@
 package races;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.workload.Concurrently;
 import java.nio.file.Files;

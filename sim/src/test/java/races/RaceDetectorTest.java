@@ -1,11 +1,11 @@
 package races;
 
-import dev.ariadne.sim.nemesis.Knob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.Concurrently;
@@ -60,7 +60,8 @@ class RaceDetectorTest {
     @ParameterizedTest
     @MethodSource("orderedPrograms")
     void ordered_accesses_do_not_race(String program) {
-        assertThat(racesOf(run(program, Map.of(Knob.RACE_DETECTOR.label, "true")))).isEmpty();
+        assertThat(racesOf(run(program, Map.of(Knob.RACE_DETECTOR.label, "true"))))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -88,7 +89,9 @@ class RaceDetectorTest {
     @Test
     @Tag("live")
     void detector_neither_hashes_nor_retains_objects() {
-        assertThat(Simulator.of(run("observeObjects", Map.of(Knob.RACE_DETECTOR.label, "true"))).logs().get("app"))
+        assertThat(Simulator.of(run("observeObjects", Map.of(Knob.RACE_DETECTOR.label, "true")))
+                        .logs()
+                        .get("app"))
                 .contains("true")
                 .isEqualTo(Simulator.of(run("observeObjects", Map.of())).logs().get("app"));
     }

@@ -1,6 +1,5 @@
 package services;
 
-import dev.ariadne.sim.nemesis.Knob;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.PARTITION;
 import static java.time.Duration.ofSeconds;
@@ -11,6 +10,7 @@ import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.EpisodePlan.Episode;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;

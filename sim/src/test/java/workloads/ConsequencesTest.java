@@ -1,7 +1,5 @@
 package workloads;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
@@ -11,7 +9,9 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.workload.Concurrently;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package linux;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Budget;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variation;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package lockstep;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +11,9 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.RelayedConnection;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package postgres;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
 import static java.time.Duration.ofSeconds;
@@ -13,6 +12,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import dev.ariadne.sim.stub.HttpStub;

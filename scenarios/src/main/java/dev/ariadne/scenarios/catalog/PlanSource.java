@@ -1,11 +1,11 @@
 package dev.ariadne.scenarios.catalog;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Situation;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

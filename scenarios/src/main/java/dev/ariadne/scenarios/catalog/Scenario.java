@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.catalog;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.ImmutableList;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
@@ -15,6 +14,7 @@ import dev.ariadne.sim.nemesis.FaultMix;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.etcd;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.oracle.Count;
@@ -15,6 +14,7 @@ import dev.ariadne.sim.nemesis.FaultMix;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Draws;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.etcd;
 
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.Map;
 import java.util.SortedMap;

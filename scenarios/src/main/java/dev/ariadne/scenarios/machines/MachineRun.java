@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.machines;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.base.Throwables;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.scenarios.oracle.Count;
@@ -9,6 +8,7 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;

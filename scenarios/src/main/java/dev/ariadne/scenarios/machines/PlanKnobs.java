@@ -1,10 +1,10 @@
 package dev.ariadne.scenarios.machines;
 
-import dev.ariadne.sim.nemesis.Knob;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.Map;
 import java.util.Set;
@@ -26,11 +26,11 @@ public record PlanKnobs(Map<String, String> text) {
 
     public DiskModel diskModel() {
         return DiskModel.parse(Knob.FILESYSTEM.valueIn(text));
-}
+    }
 
-public Scheduling scheduling() {
-return Scheduling.parse(Knob.SCHEDULING.valueIn(text));
-}
+    public Scheduling scheduling() {
+        return Scheduling.parse(Knob.SCHEDULING.valueIn(text));
+    }
 
     /** Rejects every knob that is not among the given names. */
     public void allowOnly(Set<String> names) {

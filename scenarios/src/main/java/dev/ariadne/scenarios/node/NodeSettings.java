@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.node;
 
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.sim.nemesis.Knob;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;
 import java.util.Map;

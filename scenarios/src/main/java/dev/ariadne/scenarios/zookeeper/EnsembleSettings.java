@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.zookeeper;
 
-import dev.ariadne.sim.nemesis.Knob;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.nemesis.Knob;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

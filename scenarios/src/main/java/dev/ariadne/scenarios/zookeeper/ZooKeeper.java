@@ -1,7 +1,5 @@
 package dev.ariadne.scenarios.zookeeper;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.zookeeper.PlannedCall.Kind;
@@ -11,9 +9,11 @@ import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.FaultMix;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;

@@ -12,7 +12,9 @@ class KnobReferenceTest {
     void the_manual_matches_the_declarations_of_the_knobs() throws IOException {
         String rows = Stream.of(Knob.values()).map(KnobReferenceTest::row).collect(Collectors.joining());
         GeneratedPage.checkTable(
-                "faults.md", getClass(), "| knob | effect | new run | plan without the knob |\n|---|---|---|---|\n" + rows);
+                "faults.md",
+                getClass(),
+                "| knob | effect | new run | plan without the knob |\n|---|---|---|---|\n" + rows);
     }
 
     private static String row(Knob knob) {

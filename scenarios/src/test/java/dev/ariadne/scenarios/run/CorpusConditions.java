@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.sim.engine.run.Plans;
@@ -11,6 +10,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.check.Violation;
@@ -12,6 +11,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;

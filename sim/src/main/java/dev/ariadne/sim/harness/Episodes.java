@@ -1,13 +1,13 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.EpisodePlan.Episode;
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.EventKind;
 import java.time.Duration;
 import java.util.ArrayList;

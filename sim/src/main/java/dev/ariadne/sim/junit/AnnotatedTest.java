@@ -4,6 +4,7 @@ import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.option.SimOption;
 import java.lang.annotation.Annotation;
@@ -99,12 +100,12 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return new Options(context::getConfigurationParameter);
     }
 
-    boolean isStrict() {
+    TestRules rules() {
         boolean isDeclared = nearest(node, SimTest.class)
                 .map(SimTest::strict)
                 .or(() -> nearest(node, OnMachine.class).map(OnMachine::strict))
                 .orElse(false);
-        return options().isOn(SimOption.STRICT, isDeclared);
+        return TestRules.of(options(), isDeclared);
     }
 
     /** Returns the limit in real time that {@code @Timeout} or JUnit's most specific default gives the test. */

@@ -133,8 +133,7 @@ public enum Knob {
             FALSE,
             PLANS_OF_RELEASE_04,
             "A script ignores cookies and redirects, and begins each retry with its first request."),
-    REFERENCE(
-            "reference.*", BY_RUN, BY_RUN, "A measurement of the [reference run](checks.md#the-reference-run)."),
+    REFERENCE("reference.*", BY_RUN, BY_RUN, "A measurement of the [reference run](checks.md#the-reference-run)."),
     KNOWN_FINDING(
             KnownFindings.KNOB + "*",
             "A [known failure](reports.md#several-failures) that does not end the run. With the value `accepted`, it does not fail the run either."
@@ -232,7 +231,10 @@ public enum Knob {
 
     /** Returns whether a shrinker must keep a knob, because a plan without it would run under the rules of an older release. */
     static boolean mustStay(String name) {
-        return isOfWorkloads(name) || FILESYSTEM.matches(name) || SCHEDULING.matches(name) || SYSTEM_CALLS.matches(name);
+        return isOfWorkloads(name)
+                || FILESYSTEM.matches(name)
+                || SCHEDULING.matches(name)
+                || SYSTEM_CALLS.matches(name);
     }
 
     /** Returns whether a report lists a knob among the settings of its run. */

@@ -279,7 +279,9 @@ public record RunSpec(Plan given, Branch branch) {
 
     /** Returns whether the sweep has chosen this run to record its steps, and no later stage of the search has changed it. */
     public boolean isUnchangedRecording() {
-        return isSwept() && script().size() == 0 && given.knobs().keySet().stream().allMatch(RunSpec::isOfCostlySweep);
+        return isSwept()
+                && script().size() == 0
+                && given.knobs().keySet().stream().allMatch(RunSpec::isOfCostlySweep);
     }
 
     public boolean isDense() {

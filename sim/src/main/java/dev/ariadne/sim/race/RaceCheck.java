@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a run has the detector, and which of its races are harmful. */
 public final class RaceCheck {
-    
 
     /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
     public static final int ONE_IN = 5;
@@ -46,7 +45,7 @@ public final class RaceCheck {
     }
 
     /** @param saveKnob gives the detector to the replays of this run */
-public RaceCheck(Alarms alarms, boolean isRequested, Runnable saveKnob) {
+    public RaceCheck(Alarms alarms, boolean isRequested, Runnable saveKnob) {
         this.alarms = alarms;
         this.saveKnob = saveKnob;
         isSampled = () -> isRequested;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.schedule;
 
-
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.Map;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * inversely proportional to its passes for each operation so far. The chance depends only on this run, so that the run replays alone.
  */
 public final class DenseSchedule {
-    
 
     /** A longer hold of a dense run is a stall. */
     public static final long LONGEST_HOLD_NANOS = 16_000_000;
@@ -55,11 +53,11 @@ public final class DenseSchedule {
     private final Map<Integer, Integer> librarySites = new TreeMap<>();
 
     /** @param randomRounds the number of first rounds whose switches the seed generates, even in a planned schedule */
- DenseSchedule(World world, DenseStyle style, OptionalInt randomRounds, boolean isCalmAfterRounds) {
+    DenseSchedule(World world, DenseStyle style, OptionalInt randomRounds, boolean isCalmAfterRounds) {
         this.world = world;
         this.isCalmAfterRounds = isCalmAfterRounds;
         this.style = style;
-this.randomRounds = randomRounds.orElse(-1);
+        this.randomRounds = randomRounds.orElse(-1);
         draws = world.draws("schedule.dense");
         holdsPerOperation = 0.25 * (1 << draws.nextInt(4));
     }

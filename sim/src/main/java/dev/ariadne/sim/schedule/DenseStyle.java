@@ -11,8 +11,6 @@ public enum DenseStyle {
     /** Threads are stalled until timers have fired. That is a fault, so operations may fail, but they must end, and the system must recover. */
     STALLS;
 
-    
-
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

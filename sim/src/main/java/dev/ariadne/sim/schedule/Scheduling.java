@@ -14,8 +14,6 @@ public enum Scheduling {
     /** Only the holds and spurious wake-ups that the plan lists. */
     PLANNED;
 
-    
-
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

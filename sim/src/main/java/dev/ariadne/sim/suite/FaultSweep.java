@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.suite.FaultedTest.Result;
 import dev.ariadne.sim.suite.advice.Oracles;

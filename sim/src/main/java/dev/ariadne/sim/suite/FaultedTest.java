@@ -1,12 +1,12 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.search.Survey;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.suite.advice.FaultedRun;
 import dev.ariadne.sim.suite.advice.Oracles;
 import dev.ariadne.sim.suite.advice.Oracles.Alarm;

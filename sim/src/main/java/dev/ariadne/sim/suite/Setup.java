@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.List;
 
 /** The input of a run, apart from its seed. Setups are compared by identity, because their lists of tests can be long. */
@@ -46,8 +46,6 @@ final class Setup {
     /** Many tests get only one varied run, so that run has all variations. */
     RunSpec runOf(long seed) {
         RunSpec run = RunSpec.ofSeed(seed);
-        return isVaried
-                ? run.withAllVariations()
-                : run;
+        return isVaried ? run.withAllVariations() : run;
     }
 }

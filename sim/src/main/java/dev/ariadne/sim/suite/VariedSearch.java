@@ -1,6 +1,5 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.batch.Diagnoser;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.suite.summary.Outcome;
 import dev.ariadne.sim.world.Variation;
 import java.util.ArrayList;
@@ -111,8 +111,8 @@ final class VariedSearch {
                         simulation.runner, shrinks ? settings.options.shrinkBudget(true) : 0, settings.options)
                 .until(settings.deadline)
                 .ofBatch(run);
-        String reason = failed.headline() + ". "
-                + describe(RunSpec.variationsUsedIn(SavedPlans.of(diagnosis.failed())));
+        String reason =
+                failed.headline() + ". " + describe(RunSpec.variationsUsedIn(SavedPlans.of(diagnosis.failed())));
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
         Outcome outcome = settings.isStrict ? Outcome.SEED : Outcome.PASSED;
         return Optional.of(FailureAnalysis.verdict(outcome, reason, failed, simulation, diagnosis, report));

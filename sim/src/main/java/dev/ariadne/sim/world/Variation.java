@@ -31,7 +31,7 @@ public enum Variation {
 
     public static final String KNOB_PREFIX = "vary.";
 
-/** Saved plans contain this name, and it determines the random numbers. */
+    /** Saved plans contain this name, and it determines the random numbers. */
     public final String knob;
 
     /** Completes the sentence "The run fails only if". */

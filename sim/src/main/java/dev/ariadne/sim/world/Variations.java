@@ -1,6 +1,5 @@
 package dev.ariadne.sim.world;
 
-
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,13 +18,12 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  */
 @Internal
 public final class Variations {
-    
 
     private final Set<Variation> selected = EnumSet.noneOf(Variation.class);
     private final Set<Variation> used = EnumSet.noneOf(Variation.class);
     private final Map<Variation, String> examples = new EnumMap<>(Variation.class);
     private final Consumer<Variation> onFirstUse;
-private final Runnable onFirstSeparation;
+    private final Runnable onFirstSeparation;
     private final boolean separatesSystemCalls;
     private boolean hasSeparatedCalls;
 
@@ -34,7 +32,11 @@ private final Runnable onFirstSeparation;
     }
 
     /** The two listeners add the knobs to the run's plan. */
-    public Variations(List<Variation> selected, Consumer<Variation> onFirstUse, boolean separatesSystemCalls, Runnable onFirstSeparation) {
+    public Variations(
+            List<Variation> selected,
+            Consumer<Variation> onFirstUse,
+            boolean separatesSystemCalls,
+            Runnable onFirstSeparation) {
         this.selected.addAll(selected);
         this.onFirstUse = onFirstUse;
         this.separatesSystemCalls = separatesSystemCalls;

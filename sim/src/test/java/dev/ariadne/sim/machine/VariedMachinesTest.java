@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variation;
 import java.lang.reflect.Method;

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +18,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.io.ByteArrayInputStream;

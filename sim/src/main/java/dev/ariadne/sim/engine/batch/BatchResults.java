@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.Finding;
@@ -23,6 +22,7 @@ import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Quantities;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
@@ -19,6 +19,7 @@ import dev.ariadne.sim.engine.search.source.Scheduler;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.text.Quantities;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +68,8 @@ final class BatchSearch {
         time = batch.time;
         reports = batch.reports;
         this.onFailure = onFailure;
-        Findings findings = new Findings(batch.acceptance, runner.isStrict());
+        Findings findings =
+                new Findings(batch.acceptance, runner.rules().policy().is(Policy.Mode.STRICT));
         results = new BatchResults(runner, selection, findings);
         stop = new StopRule(options);
         progress = runner.progress(selection.seeds().size());

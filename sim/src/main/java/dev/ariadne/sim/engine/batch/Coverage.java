@@ -1,12 +1,12 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.OperationCounts;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.RecordedCounts;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.check.PassedFinding;
@@ -24,9 +22,11 @@ import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.race.Race;
@@ -108,8 +108,7 @@ final class FixVerification {
     }
 
     private long number(Knob knob) {
-        Long value =
-                Longs.tryParse((named.has(knob) ? named : given).knob(knob));
+        Long value = Longs.tryParse((named.has(knob) ? named : given).knob(knob));
         return value == null ? 0 : Longs.constrainToRange(value, 0, SEEDS_MAX);
     }
 
@@ -183,8 +182,8 @@ final class FixVerification {
     private void requireNoRace() {
         races.addAll(batch.outcome().races);
         Predicate<Race> isOnData = kept.isOnDataOf(named, options);
-        boolean mayBeRace =
-                Switches.otherFaults(given).isEmpty() || RunSpec.replaying(given).searchesDataRaces();
+        boolean mayBeRace = Switches.otherFaults(given).isEmpty()
+                || RunSpec.replaying(given).searchesDataRaces();
         List<String> lines = races.describe(each -> isOnData.test(each.race()) || (mayBeRace && each.isHarmful()));
         if (!lines.isEmpty()) {
             lines.add(

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.Knob;
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -9,6 +8,7 @@ import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 
 /** Keeps the plans for {@link FixVerification} beside the folders of the tests, because each batch empties its own folder. */
 public final class KeptPlans {
-    
 
     static final String LABEL = "Verify";
 
@@ -49,7 +48,8 @@ public final class KeptPlans {
                 .withKnob(Knob.SAVED_BATCH_RUNS, Long.toString(batchRuns));
         String data = diagnosis.conclusion().switches().map(KeptPlans::dataOf).orElse("");
         return diagnosis.withField(
-                LABEL, command(write(diagnosis.stem(), data.isEmpty() ? plan : plan.withKnob(Knob.SAVED_RACING_DATA, data))));
+                LABEL,
+                command(write(diagnosis.stem(), data.isEmpty() ? plan : plan.withKnob(Knob.SAVED_RACING_DATA, data))));
     }
 
     /** Lists the targets of the decisive hold, and of the steps that conflict with it. The other holds only arrange the threads. */
@@ -71,9 +71,7 @@ public final class KeptPlans {
     /** Returns whether a race concerns the data of a plan's failure. */
     Predicate<Race> isOnDataOf(Plan given, Options options) {
         List<String> names = Stream.concat(Stream.of(given), keptLike(given, options))
-                .flatMap(plan -> Splitter.on(',')
-                        .omitEmptyStrings()
-                        .splitToStream(plan.knob(Knob.SAVED_RACING_DATA)))
+                .flatMap(plan -> Splitter.on(',').omitEmptyStrings().splitToStream(plan.knob(Knob.SAVED_RACING_DATA)))
                 .toList();
         return race -> names.contains(race.fieldName().replaceAll("\\W", "_"))
                 || (race.isOnArray() && names.contains("an_array_element"));

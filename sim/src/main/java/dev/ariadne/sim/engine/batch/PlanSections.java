@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.cause.ListedFault;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.run.FailureKind;
@@ -14,6 +13,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.text.Quantities;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
@@ -14,6 +13,7 @@ import dev.ariadne.sim.engine.search.SweepProgress;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.loading.ClassPath;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;

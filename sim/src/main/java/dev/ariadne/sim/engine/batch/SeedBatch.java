@@ -278,7 +278,8 @@ public final class SeedBatch {
         RunResult warmUp = outcome().warmUp;
         if (first == null || again == null) {
             return List.of();
-        } else if (!first.equals(warmUp) || (runner.isStrict() && differAfterCostlyBoot(first, again))) {
+        } else if (!first.equals(warmUp)
+                || (runner.rules().comparesWarmUpAfterBoot() && differAfterCostlyBoot(first, again))) {
             Nondeterminism.check(runner, first, again);
             return warmUp instanceof Hung ? FirstRun.check(runner, warmUp, again) : List.of();
         } else if (!first.isSameRun(again)) {
@@ -287,7 +288,7 @@ public final class SeedBatch {
         return FirstRun.check(runner, first, again);
     }
 
-    /** Only the boot of a costly test counts as its warm-up, so a strict test does not tolerate a later difference. */
+    /** Returns whether the runs differ after the boot, which is the only part of a costly test that needs a warm-up. */
     private static boolean differAfterCostlyBoot(RunResult first, RunResult again) {
         OptionalLong boot = bootHashOf(first);
         return first.isCostly() && !first.isSameRun(again) && boot.isPresent() && boot.equals(bootHashOf(again));

@@ -9,13 +9,13 @@ import dev.ariadne.sim.engine.search.source.DiskCallCrashes;
 import dev.ariadne.sim.engine.search.source.GuidedSearch;
 import dev.ariadne.sim.engine.search.source.RaceRuns;
 import dev.ariadne.sim.engine.search.source.RandomFaults;
+import dev.ariadne.sim.engine.search.source.RunModifier;
 import dev.ariadne.sim.engine.search.source.SavedFindings;
 import dev.ariadne.sim.engine.search.source.Scheduler;
 import dev.ariadne.sim.engine.search.source.SeedSupply;
 import dev.ariadne.sim.engine.search.source.SweepRuns;
 import dev.ariadne.sim.engine.search.source.ThreadSchedules;
 import dev.ariadne.sim.engine.search.source.VariedRuns;
-import dev.ariadne.sim.engine.search.source.RunModifier;
 import dev.ariadne.sim.engine.search.source.VariedRuns.Share;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
@@ -34,7 +34,7 @@ final class Sources {
     private static final int SWEEP_SEEDS_MIN = 8;
 
     /** Supplies the runs of all sources, as the runner performs them. */
-final RunModifier runs;
+    final RunModifier runs;
 
     final SavedFindings saved;
     final SweepRuns sweep;
@@ -47,11 +47,10 @@ final RunModifier runs;
 
     private final @Nullable GuidedSearch guided;
     private final @Nullable DiskCallCrashes crashes;
-    
 
     Sources(SeedBatch batch, SweepProgress resumed, Findings findings) {
         Options options = batch.options;
-        
+
         SeedSelection selection = batch.selection;
         SeedSupply seeds = new SeedSupply(selection.seeds());
         crashes = batch.isCrashTest
@@ -71,7 +70,7 @@ final RunModifier runs;
         threads = new ThreadSchedules(seeds, selection.count(), isDense, addsDataRaces);
         races = new RaceRuns(seeds);
         Share share = shareOfVariedRuns(batch, sweeps);
-varied = new VariedRuns(seeds, selection.count(), share);
+        varied = new VariedRuns(seeds, selection.count(), share);
         saved = new SavedFindings(
                 resumed.findings(),
                 run -> (isDense || !run.isDense())
@@ -98,16 +97,25 @@ varied = new VariedRuns(seeds, selection.count(), share);
             all.addAll(sweeps ? List.of(sweep, threads, varied) : List.of(threads, varied));
             Optional.ofNullable(guided).ifPresent(all::add);
         }
-        runs = new RunModifier(new Scheduler(all), findings, new RunModifier.Settings(share, /* detectsRaces= */ batch.runner.testClass().isPresent(), /* keepsSeedsExact= */ !sweeps));
-}
+        runs = new RunModifier(
+                new Scheduler(all),
+                findings,
+                new RunModifier.Settings(
+                        share,
+                        /* detectsRaces= */ batch.runner.testClass().isPresent(),
+                        /* keepsSeedsExact= */ !sweeps));
+    }
 
-/** The seeds of a batch without a sweep must run exactly as they are. */
-private static Share shareOfVariedRuns(SeedBatch batch, boolean sweeps) {
-if (!batch.runner.plans().support(SimOption.VARY) || !batch.options.isOn(SimOption.VARY, true) || batch.isCrashTest || isList(batch.options)) {
-return Share.NONE;
-}
-return sweeps && batch.runner.isStrict() ? Share.HALF : Share.FEW;
-}
+    /** The seeds of a batch without a sweep must run exactly as they are. */
+    private static Share shareOfVariedRuns(SeedBatch batch, boolean sweeps) {
+        if (!batch.runner.plans().support(SimOption.VARY)
+                || !batch.options.isOn(SimOption.VARY, true)
+                || batch.isCrashTest
+                || isList(batch.options)) {
+            return Share.NONE;
+        }
+        return sweeps && batch.runner.rules().variesHalfOfRuns() ? Share.HALF : Share.FEW;
+    }
 
     static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {
         boolean crashes = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());

@@ -1,8 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.io.Files;
-import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -28,12 +26,12 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Quantities;
@@ -176,8 +174,10 @@ public final class TestParts {
                 return;
             }
             if (run instanceof Ended) {
-plan = new RunSpec(plan, new Branch.Replay()).withKnobs(RunSpec.replaying(run.plan()).known().knobs()).given();
-}
+                plan = new RunSpec(plan, new Branch.Replay())
+                        .withKnobs(RunSpec.replaying(run.plan()).known().knobs())
+                        .given();
+            }
         }
         replay(
                 plan.seed(),
@@ -227,7 +227,7 @@ plan = new RunSpec(plan, new Branch.Replay()).withKnobs(RunSpec.replaying(run.pl
             // The replay has saved its own plan, which lacks the missed lines and may have replaced the given file.
             folder.write(stem + ".plan", PlanText.write(plan));
             List<String> lines = describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan")));
-            if (isRequested || Simulator.of(sim).alarms().policy().is(Policy.Mode.STRICT)) {
+            if (isRequested || runner.rules().requiresWholePlans()) {
                 throw new SimFailure(lines, null);
             }
             System.out.println("warning: " + folder.test() + ": " + String.join(System.lineSeparator(), lines));

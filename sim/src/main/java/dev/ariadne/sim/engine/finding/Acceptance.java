@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.finding;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.engine.run.FailureKind;
@@ -12,6 +11,7 @@ import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
 import java.nio.file.Path;

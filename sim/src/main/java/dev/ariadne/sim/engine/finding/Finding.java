@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.finding;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.check.Severity;
@@ -10,6 +9,7 @@ import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

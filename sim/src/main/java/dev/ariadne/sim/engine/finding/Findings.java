@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.finding;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -11,6 +10,7 @@ import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.engine.finding;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.report;
 
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.engine.run.DebuggedJvm;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -10,6 +9,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.TraceFile;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.story.MachineLogs;

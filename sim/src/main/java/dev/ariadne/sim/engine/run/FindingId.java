@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.run;
 
-import dev.ariadne.sim.nemesis.Knob;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -11,6 +10,7 @@ import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.engine.run;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.Violation;
@@ -12,8 +10,10 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.DiskCallLog;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.thread.SpinningError;

@@ -1,12 +1,13 @@
 package dev.ariadne.sim.engine.run;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.base.Strings;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
 import java.io.PrintWriter;
@@ -183,7 +184,7 @@ public abstract class Runner {
     public void warmUp(
             RunSpec first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {}
 
-    public boolean isStrict() {
-        return false;
+    public TestRules rules() {
+        return TestRules.DEFAULT;
     }
 }

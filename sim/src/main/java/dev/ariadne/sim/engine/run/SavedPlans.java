@@ -1,7 +1,5 @@
 package dev.ariadne.sim.engine.run;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
@@ -15,9 +13,11 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultWindow;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Switch;
 import java.util.HexFormat;
@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
-    
 
     private SavedPlans() {}
 
@@ -44,9 +43,9 @@ public final class SavedPlans {
         TreeMap<String, String> knobs =
                 new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
         int methods = 0;
-for (String method : Simulator.of(sim).schedule().lines().methodsToSave()) {
-knobs.put(Knob.SAVED_LINES.named(String.format(Locale.ROOT, "%05d", ++methods)), method);
-}
+        for (String method : Simulator.of(sim).schedule().lines().methodsToSave()) {
+            knobs.put(Knob.SAVED_LINES.named(String.format(Locale.ROOT, "%05d", ++methods)), method);
+        }
         List<String> unused = sim.plan().faults().stream()
                 .filter(line -> !hasHappened(line, sim))
                 .map(SavedPlans::hash)
@@ -66,9 +65,10 @@ knobs.put(Knob.SAVED_LINES.named(String.format(Locale.ROOT, "%05d", ++methods)),
      */
     public static Plan forNextJob(RunResult run) {
         if (run.given() == null) {
-            boolean hasRace = run instanceof Ended && RunSpec.replaying(run.plan()).hasRaceDetector();
-RunSpec seed = RunSpec.ofSeed(run.seed());
-return (hasRace ? seed.withRaceDetector() : seed).asPlan();
+            boolean hasRace =
+                    run instanceof Ended && RunSpec.replaying(run.plan()).hasRaceDetector();
+            RunSpec seed = RunSpec.ofSeed(run.seed());
+            return (hasRace ? seed.withRaceDetector() : seed).asPlan();
         }
         Plan plan = of(run);
         return run instanceof Ended ended

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.engine.run;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.ParallelRuns;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -123,9 +123,7 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     /** Returns whether a revision only continues past an accepted failure. Any other revision may expose a new finding that the run already has. */
     public static boolean mayOmit(RunSpec revised, RunSpec original, RunResult run) {
         return !run.hasPassed()
-                && revised.known()
-                        .rejected()
-                        .equals(original.known().rejected());
+                && revised.known().rejected().equals(original.known().rejected());
     }
 
     private Ended play(RunSpec spec, Trace trace) {

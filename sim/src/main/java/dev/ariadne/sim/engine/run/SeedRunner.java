@@ -1,8 +1,8 @@
 package dev.ariadne.sim.engine.run;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.References;
@@ -10,6 +10,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.Trace;
@@ -66,8 +67,7 @@ public final class SeedRunner extends Runner {
 
     /** The seed decides for a random run, so that the seed replays it. Seed 1 is not sampled, because it is usually the warm-up. */
     private static boolean detectsRaces(RunSpec spec, Schedule schedule) {
-        return spec.isNewSeed()
-                && (schedule.searchesDataRaces() || Math.floorMod(spec.seed(), RaceCheck.ONE_IN) == 2);
+        return spec.isNewSeed() && (schedule.searchesDataRaces() || Math.floorMod(spec.seed(), RaceCheck.ONE_IN) == 2);
     }
 
     private static String purposeOf(RunSpec spec) {
@@ -164,7 +164,7 @@ public final class SeedRunner extends Runner {
     }
 
     @Override
-    public boolean isStrict() {
-        return test.isStrict();
+    public TestRules rules() {
+        return test.rules();
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Simulation;
 import java.util.Optional;
 
@@ -14,8 +15,8 @@ public interface SeededTest extends Simulation {
         return false;
     }
 
-    default boolean isStrict() {
-        return false;
+    default TestRules rules() {
+        return TestRules.DEFAULT;
     }
 
     /** Isolates all later runs. */

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.engine.search;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Reseed;
 import java.util.List;
 import java.util.Map;

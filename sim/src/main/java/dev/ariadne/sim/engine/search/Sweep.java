@@ -1,9 +1,9 @@
 package dev.ariadne.sim.engine.search;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.engine.search.TrialFinder.Applied;
 import dev.ariadne.sim.nemesis.Costs;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.RunSpec.Load;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.schedule.Step;
@@ -165,7 +165,7 @@ public final class Sweep {
 
     private RunSpec specOf(long seed, Script script, boolean extendsWindow) {
         RunSpec run = RunSpec.swept(seed, script).withLoad(load);
-return extendsWindow ? run.extendingWindow(windows) : run;
+        return extendsWindow ? run.extendingWindow(windows) : run;
     }
 
     /** Returns whether the seeds differ so much, for example in their settings, that other seeds often miss the recorded steps. */

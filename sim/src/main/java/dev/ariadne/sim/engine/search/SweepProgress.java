@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.search;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.schedule.Step;
 import java.util.ArrayList;

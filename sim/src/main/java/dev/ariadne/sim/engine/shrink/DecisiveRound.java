@@ -1,9 +1,9 @@
 package dev.ariadne.sim.engine.shrink;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Switch;
 import dev.ariadne.sim.world.Trace;
@@ -44,7 +44,9 @@ final class DecisiveRound {
     }
 
     private static Plan withRandomRounds(Plan plan, int rounds) {
-        return RunSpec.replaying(Switches.withOnly(plan, List.of())).withRandomRounds(rounds).given();
+        return RunSpec.replaying(Switches.withOnly(plan, List.of()))
+                .withRandomRounds(rounds)
+                .given();
     }
 
     private static List<Switch> switchesOf(Ended run) {

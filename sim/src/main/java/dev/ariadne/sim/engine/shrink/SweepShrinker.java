@@ -1,12 +1,12 @@
 package dev.ariadne.sim.engine.shrink;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.engine.search.source.SweepRuns;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.engine.shrink;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variation;

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.workload.checks;
 
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.load.Harness;

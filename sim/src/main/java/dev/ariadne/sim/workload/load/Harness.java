@@ -1,11 +1,11 @@
 package dev.ariadne.sim.workload.load;
 
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.EffectsCheck;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.World;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.finding.Acceptance;
@@ -23,6 +22,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.world.Trace;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.engine.search;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.PARTITION;
 import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
@@ -15,10 +13,12 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.nemesis.Shrinker;
 import dev.ariadne.sim.process.Host;
@@ -141,8 +141,7 @@ class BranchTest {
         Fault pause = new Fault.AtSite(1, "@00000001", 1, new Fault.Pause(1, 5));
         Script early = new Script(1, Optional.empty(), List.of(new Script.Line(0, "planned", pause)));
         Script late = new Script(0, Optional.empty(), List.of(new Script.Line(7, "planned", pause)));
-        RunSpec series = RunSpec.swept(1, Script.ofSeries(List.of(early, late)))
-                .withLoad(RunSpec.Load.LIGHT);
+        RunSpec series = RunSpec.swept(1, Script.ofSeries(List.of(early, late))).withLoad(RunSpec.Load.LIGHT);
 
         assertThat(RunSpec.replaying(PlanText.read(PlanText.write(series.asPlan()))))
                 .isEqualTo(series);

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.search;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.engine.search.RecordedRun.OUTAGE;
 import static dev.ariadne.sim.engine.search.RecordedRun.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.search;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import static dev.ariadne.sim.nemesis.FaultKind.CLOCK_JUMP;
 import static dev.ariadne.sim.nemesis.FaultKind.CUT_LINK;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Script;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.engine.search.source;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.search.DiskCallTrials;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.DiskCallLog;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.engine.search.source;
 
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Reseed;
@@ -113,7 +113,8 @@ public final class GuidedSearch implements Scheduler.Source {
         seeds.forfeit();
         Start start = target.starts.get(draws.nextInt(target.starts.size()));
         start.path().forEach(onPath -> onPath.visits++);
-        return Optional.of(RunSpec.continuing(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000))));
+        return Optional.of(
+                RunSpec.continuing(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000))));
     }
 
     /** Returns null if every signal is so common that a new seed is about as likely to reach it. */

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.engine.search.source;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.Optional;
 
 /** Proposes the runs in which the requests for one entity race, once a run has shown that the test checks its effects. */

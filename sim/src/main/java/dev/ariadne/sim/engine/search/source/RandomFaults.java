@@ -1,8 +1,8 @@
 package dev.ariadne.sim.engine.search.source;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.Optional;
 
 /** Proposes the ordinary runs, whose seeds generate their faults. They find shallow bugs cheaply, and combine faults that the sweep does not. */

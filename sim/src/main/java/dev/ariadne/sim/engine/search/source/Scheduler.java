@@ -1,11 +1,11 @@
 package dev.ariadne.sim.engine.search.source;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import com.google.common.math.StatsAccumulator;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -59,21 +59,20 @@ public final class Scheduler {
     }
 
     /** @param isLeading whether the run has the weight {@link Source#FIRST} */
-record Turn(Source source, RunSpec run, boolean isLeading) {}
+    record Turn(Source source, RunSpec run, boolean isLeading) {}
 
     private final List<Account> accounts;
-    
+
     private final StatsAccumulator work = new StatsAccumulator();
 
     /** @param sources the earlier source wins a tie */
-public Scheduler(List<Source> sources) {
+    public Scheduler(List<Source> sources) {
         accounts = sources.stream().map(Account::new).toList();
-        
     }
 
     /** @param running the number of chosen runs whose results are still to come */
-Optional<Turn> next(int running) {
-if (running >= lookahead()) {
+    Optional<Turn> next(int running) {
+        if (running >= lookahead()) {
             return Optional.empty();
         }
         List<Account> order = accounts.stream()
@@ -111,7 +110,9 @@ if (running >= lookahead()) {
     void ended(Turn turn, RunResult run) {
         if (run instanceof Ended ended) {
             long counted = Simulator.of(ended.sim()).work();
-            accounts.stream().filter(account -> account.source.equals(turn.source)).forEach(account -> account.work.add((double) counted));
+            accounts.stream()
+                    .filter(account -> account.source.equals(turn.source))
+                    .forEach(account -> account.work.add((double) counted));
             work.add((double) counted);
         }
         accounts.forEach(account -> account.source.ended(turn.run, run));

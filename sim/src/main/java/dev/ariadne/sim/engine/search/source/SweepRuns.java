@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.search.source;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.engine.search.Survey;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -71,8 +71,7 @@ public final class SweepRuns implements Scheduler.Source {
 
     @Override
     public Optional<RunSpec> next() {
-        Optional<RunSpec> run =
-                hasWindows && seeds.hasNext() ? sweep.next(seeds.peek()) : Optional.empty();
+        Optional<RunSpec> run = hasWindows && seeds.hasNext() ? sweep.next(seeds.peek()) : Optional.empty();
         if (run.isPresent()) {
             seeds.take();
             proposedRuns++;

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.engine.search.source;
 
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Failed;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Variations;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -24,34 +24,32 @@ public final class VariedRuns implements Scheduler.Source {
 
     private static final int REPETITIONS_MIN = 2;
 
-/** How many runs of a search have variations. */
-public enum Share {
-NONE,
-/** The search repeats a few seeds with variations, and varies some of its dense runs. */
-FEW,
-/** About half of the runs of the search have variations, so it repeats no seed. */
-HALF
-}
+    /** How many runs of a search have variations. */
+    public enum Share {
+        NONE,
+        /** The search repeats a few seeds with variations, and varies some of its dense runs. */
+        FEW,
+        /** About half of the runs of the search have variations, so it repeats no seed. */
+        HALF
+    }
 
     private final SeedSupply seeds;
     private final Share share;
     private final Queue<RunSpec> controls = new ArrayDeque<>();
-
-    
 
     private boolean repeatsSeeds;
     private boolean hasResult;
     private boolean hasMachines;
     private boolean hasVariedResult;
     private int repetitions;
-    
-public VariedRuns(SeedSupply seeds, long seedsOfAllShards, Share share) {
-this.seeds = seeds;
-this.share = share;
-repeatsSeeds = share == Share.FEW && seedsOfAllShards >= SEEDS_PER_REPETITION;
-}
 
-/** Returns whether a complete search would have varied runs, but none has ended so far. */
+    public VariedRuns(SeedSupply seeds, long seedsOfAllShards, Share share) {
+        this.seeds = seeds;
+        this.share = share;
+        repeatsSeeds = share == Share.FEW && seedsOfAllShards >= SEEDS_PER_REPETITION;
+    }
+
+    /** Returns whether a complete search would have varied runs, but none has ended so far. */
     public boolean areLacking() {
         return hasMachines && (repeatsSeeds || share == Share.HALF) && !hasVariedResult;
     }
