@@ -20,7 +20,6 @@ import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.text.Quantities;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,8 +35,6 @@ final class BatchSearch {
     /** Only this many of the most serious findings are saved, so that the next job has time for new runs. */
     private static final int SAVED_FINDINGS_MAX = 20;
 
-    private static final String OUT_OF_TIME = ", because the time limit was reached";
-
     private final Runner runner;
     private final Options options;
     private final SeedSelection selection;
@@ -51,6 +48,7 @@ final class BatchSearch {
     private final SweepProgress resumed;
     private final Sources sources;
     private final Search search;
+    private final Omissions omissions = new Omissions();
 
     /** Null unless the batch has a sweep and saves its progress. */
     private final @Nullable ProgramVersion version;
@@ -133,6 +131,7 @@ final class BatchSearch {
 
     /** Records a run, and returns whether the search continues. */
     private boolean ended(RunSpec spec, RunResult run) {
+        omissions.add(spec);
         Scheduler.Source source = sources.runs.sourceOfOldestRun();
         if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(spec.given(), run)) {
             results.remarks.add("warning: The failing plan of seed " + run.seed()
@@ -202,26 +201,12 @@ final class BatchSearch {
         if (results.statistics().failures() > 0) {
             return;
         }
-        long left = selection.seeds().size() - results.seedsRun;
-        if (search.peek().isPresent()) {
-            String runs = left > 0 ? Quantities.count(left, "seed") : "the last runs";
-            results.omissions.add(0, runs + OUT_OF_TIME);
-            if (sources.varied.areLacking()) {
-                results.omissions.add("the varied runs" + OUT_OF_TIME);
-            }
-            if (progressFile != null && sources.sweep.awaitsFirstTrials()) {
-                results.remarks.add(
-                        "warning: This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu until this warning disappears.");
-            }
-        }
-        if (sources.races.areLacking()) {
-            results.omissions.add("the races between requests" + OUT_OF_TIME);
-        }
-        if (sources.threads.lacksDataRaceRuns()) {
-            results.omissions.add("the search for data races" + OUT_OF_TIME);
-        }
-        for (Plan plan : sources.saved.unrepeated()) {
-            results.omissions.add("seed " + plan.seed() + ", which failed in an earlier job");
+        boolean hasRunsLeft = search.peek().isPresent();
+        results.omissions.addAll(
+                omissions.list(sources, hasRunsLeft, selection.seeds().size() - results.seedsRun));
+        if (hasRunsLeft && progressFile != null && sources.sweep.awaitsFirstTrials()) {
+            results.remarks.add(
+                    "warning: This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu until this warning disappears.");
         }
     }
 

@@ -104,7 +104,8 @@ final class FixVerification {
                         declared.guided(),
                         declared.crashAtEveryDiskCall(),
                         declared.reachAll()),
-                acceptance);
+                acceptance,
+                new SearchTime(options));
     }
 
     private long number(Knob knob) {

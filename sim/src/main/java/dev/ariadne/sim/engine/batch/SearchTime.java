@@ -23,6 +23,13 @@ final class SearchTime {
         deadline = options.isCommandLine() ? Deadline.none() : searchEnd;
     }
 
+    /** Limits both the search and its reports to the given deadline. */
+    SearchTime(Deadline deadline) {
+        this.deadline = deadline;
+        isLimited = true;
+        searchEnd = deadline;
+    }
+
     /** Returns the deadline of work that begins now. */
     static Deadline deadlineOf(Options options) {
         return Deadline.after(options.time())

@@ -82,10 +82,10 @@ public final class SeedBatch {
     }
 
     public SeedBatch(Runner runner, Options options, Settings settings) {
-        this(runner, options, settings, Acceptance.ofSearch(runner, options));
+        this(runner, options, settings, Acceptance.ofSearch(runner, options), new SearchTime(options));
     }
 
-    SeedBatch(Runner runner, Options options, Settings settings, Acceptance acceptance) {
+    SeedBatch(Runner runner, Options options, Settings settings, Acceptance acceptance, SearchTime time) {
         this.settings = settings;
         this.acceptance = acceptance;
         this.runner = runner;
@@ -93,7 +93,7 @@ public final class SeedBatch {
 
         String test = runner.folder.test();
 
-        time = new SearchTime(options);
+        this.time = time;
         reports = new BatchReports(runner, options, time.deadline);
         shard = options.shard();
         isCrashTest = Sources.isCrashTest(settings, options, test);

@@ -15,7 +15,6 @@ public final class RaceRuns implements Scheduler.Source {
     private final SeedSupply seeds;
     private boolean hasResult;
     private boolean checksEffects;
-    private boolean hasRaced;
     private int proposed;
     private int newFindings;
 
@@ -49,7 +48,6 @@ public final class RaceRuns implements Scheduler.Source {
 
     @Override
     public void ended(RunSpec spec, RunResult run) {
-        hasRaced |= spec.hasRaces();
         hasResult |= !(run instanceof Skipped);
         if (run instanceof Ended ended) {
             Simulator simulator = Simulator.of(ended.sim());
@@ -62,8 +60,8 @@ public final class RaceRuns implements Scheduler.Source {
         }
     }
 
-    /** Returns whether the test needs a run with races, but has had none. */
-    public boolean areLacking() {
-        return checksEffects && !hasRaced;
+    /** Returns whether the test needs a run with races. */
+    public boolean areNeeded() {
+        return checksEffects;
     }
 }

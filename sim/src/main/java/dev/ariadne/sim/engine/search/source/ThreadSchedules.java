@@ -29,7 +29,6 @@ public final class ThreadSchedules implements Scheduler.Source {
     private boolean hasWorkload;
     private boolean hasFaults;
     private boolean hasConcurrentOwnCode;
-    private boolean hasSearchedDataRaces;
     private int denseRuns;
     private int repeatedSeeds;
     private long work;
@@ -75,7 +74,6 @@ public final class ThreadSchedules implements Scheduler.Source {
 
     @Override
     public void ended(RunSpec spec, RunResult run) {
-        hasSearchedDataRaces |= spec.searchesDataRaces();
         if (!(run instanceof Ended ended)) {
             allowsDenseRuns = false; // each further one could take the whole time limit too
             return;
@@ -93,8 +91,8 @@ public final class ThreadSchedules implements Scheduler.Source {
         }
     }
 
-    /** Returns whether the test needs a search for data races, but has had none. */
-    public boolean lacksDataRaceRuns() {
-        return repeatsSeeds && hasConcurrentOwnCode && !hasSearchedDataRaces;
+    /** Returns whether the test needs a search for data races. */
+    public boolean needsDataRaceRuns() {
+        return repeatsSeeds && hasConcurrentOwnCode;
     }
 }

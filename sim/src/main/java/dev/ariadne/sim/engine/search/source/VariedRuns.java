@@ -40,7 +40,6 @@ public final class VariedRuns implements Scheduler.Source {
     private boolean repeatsSeeds;
     private boolean hasResult;
     private boolean hasMachines;
-    private boolean hasVariedResult;
     private int repetitions;
 
     public VariedRuns(SeedSupply seeds, long seedsOfAllShards, Share share) {
@@ -49,9 +48,9 @@ public final class VariedRuns implements Scheduler.Source {
         repeatsSeeds = share == Share.FEW && seedsOfAllShards >= SEEDS_PER_REPETITION;
     }
 
-    /** Returns whether a complete search would have varied runs, but none has ended so far. */
-    public boolean areLacking() {
-        return hasMachines && (repeatsSeeds || share == Share.HALF) && !hasVariedResult;
+    /** Returns whether a complete search would have varied runs. */
+    public boolean areNeeded() {
+        return hasMachines && (repeatsSeeds || share == Share.HALF);
     }
 
     @Override
@@ -85,7 +84,6 @@ public final class VariedRuns implements Scheduler.Source {
             repeatsSeeds = false; // each further run could take the whole time limit too
             return;
         }
-        hasVariedResult |= spec.isVaried();
         hasMachines |= ended.sim().hasMachines();
         // The sweep may have taken this seed. If its regular run fails too, the failure is more than a warning.
         if (repeatsSeeds && run instanceof Failed && spec.branch() instanceof Branch.Fresh && spec.isVaried()) {
