@@ -64,6 +64,11 @@ public record Policy(
                 known);
     }
 
+    /** Returns the severity of a finding that has failed a run. A correct program can fail in a harsh run. */
+    public Severity severityOfFailure(boolean isHarsh) {
+        return isHarsh && !is(Mode.STRICT) ? Severity.WARNING : Severity.FAILURE;
+    }
+
     /** Returns the first of the ignored texts that matches a failure. */
     Optional<String> textIgnoring(String name, String detail) {
         return ignoredTexts.stream()

@@ -12,10 +12,5 @@ public enum Severity {
     QUESTION,
 
     /** The team knows the finding, so it neither fails the test nor warns. */
-    ACCEPTED;
-
-    /** Returns the severity of a finding that has failed a run. A correct program can fail in a harsh run. */
-    public static Severity ofFailedRun(boolean isHarsh, boolean isStrict) {
-        return isHarsh && !isStrict ? WARNING : FAILURE;
-    }
+    ACCEPTED
 }

@@ -128,6 +128,12 @@ public final class Verdict {
                 .toList();
     }
 
+    public List<String> questions() {
+        return questions.values().stream()
+                .map(each -> String.valueOf(each.warning()))
+                .toList();
+    }
+
     public List<PassedFinding> passedFindings() {
         return Stream.of(deferred.values(), warnings.values(), others, questions.values())
                 .flatMap(Collection::stream)

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
@@ -66,8 +65,7 @@ final class BatchSearch {
         time = batch.time;
         reports = batch.reports;
         this.onFailure = onFailure;
-        Findings findings =
-                new Findings(batch.acceptance, runner.rules().policy().is(Policy.Mode.STRICT));
+        Findings findings = new Findings(batch.acceptance, runner.rules().policy());
         results = new BatchResults(runner, selection, findings);
         stop = new StopRule(options);
         progress = runner.progress(selection.seeds().size());

@@ -26,6 +26,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.Plan;
@@ -243,6 +244,7 @@ public final class TestParts {
                                 .map(saved -> FailureReport.field(saved.getKey(), saved.getValue())),
                         Warnings.ofRun(sim.warnings()).stream())
                 .forEach(line -> System.out.println("  " + line));
+        Simulator.of(sim).alarms().verdict().questions().forEach(text -> System.out.println("  question: " + text));
         RaceList.linesOf(sim).forEach(line -> System.out.println("  " + line));
         if (isRequested && file.isPresent()) {
             System.out.println("  One passing run does not show that a bug is fixed. To check that, run: "

@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.check.PassedFinding.Kind;
+import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
@@ -26,15 +27,15 @@ public final class Findings {
     private static final int VARIANTS_MAX = 5;
 
     public final Acceptance acceptance;
-    private final boolean isStrict;
+    private final Policy policy;
     private final Map<FindingId, Finding> all = new LinkedHashMap<>();
 
     /** The knobs with which runs continue past the findings of each severity. */
     private final SetMultimap<Severity, String> knobs = LinkedHashMultimap.create();
 
-    public Findings(Acceptance acceptance, boolean isStrict) {
+    public Findings(Acceptance acceptance, Policy policy) {
         this.acceptance = acceptance;
-        this.isStrict = isStrict;
+        this.policy = policy;
     }
 
     /** Adds a run, and returns its finding if the run fails the test. */
@@ -50,7 +51,7 @@ public final class Findings {
             Severity severity = isAccepted
                     ? Severity.ACCEPTED
                     : wouldFail
-                            ? Severity.ofFailedRun(spec.isHarsh(), isStrict)
+                            ? policy.severityOfFailure(spec.isHarsh())
                             : occurrence.is(Kind.QUESTION) ? Severity.QUESTION : Severity.WARNING;
             boolean isFurther = wouldFail && failure != null && !isAccepted;
             Finding finding = add(occurrence, severity, spec, run, isFurther);
