@@ -14,7 +14,6 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 /** Reads and changes the episodes of a plan. The knob {@code episodes} lists each episode's number and start time, as in {@code 3@2000000000,7@9000000000}. */
 @Internal
 public final class EpisodePlan {
-
     /** Episodes start at whole seconds, so a moved episode keeps its phase relative to most fixed-rate timers. */
     private static final long GRID_NANOS = 1_000_000_000;
 

@@ -28,7 +28,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  */
 @Internal
 public enum Knob {
-    // The kind of a run. Only RunSpec reads and writes these knobs.
+    // The kind of a run. Only RunSpec reads these knobs, and gives them to a run.
 
     DENSE_RUN("dense-run", "Makes the run a [dense run](races.md#dense-runs). The value is `holds` or `stalls`."),
     RANDOM_ROUNDS(

@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * {@code #}, extra spaces and tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
  */
 public final class PlanText {
-
     private static final String HEADER = "ariadne-plan 1";
     private static final String END = "end";
     private static final String SPACES = "[ \\t]+";

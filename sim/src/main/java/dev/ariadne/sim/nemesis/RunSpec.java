@@ -2,6 +2,8 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
@@ -15,6 +17,7 @@ import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Variation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +28,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Describes one run before it starts. The kind of the run is stored in {@linkplain Knob knobs}, so that the run's plan replays it. No other class reads
- * or writes those knobs.
+ * those knobs or gives them to a run. A running simulation only copies those that have had an effect into its own plan.
  *
  * @param given the part of the run that is already decided, which includes at least its seed
  */
@@ -110,7 +113,7 @@ public record RunSpec(Plan given, Branch branch) {
                 Knob.GENERATE_FAULTS_FROM.label,
                 from);
         if (plan.has(Knob.SERIES_IN_WINDOWS)) {
-            return replayingSweep(plan, Script.readSeries(plan));
+            return replayingSweep(plan, seriesOf(plan));
         } else if (plan.has(Knob.FAULTS_IN_WINDOW)) {
             return replayingSweep(plan, scriptOf(plan));
         } else if (time == Long.MAX_VALUE) {
@@ -129,10 +132,30 @@ public record RunSpec(Plan given, Branch branch) {
                 "knob %s must be a positive number, but is '%s'",
                 Knob.FAULTS_IN_WINDOW.label,
                 window);
-        List<Script.Line> lines = plan.faults().stream()
+        return scriptOf(position, plan.faults());
+    }
+
+    /** Reverses {@link #planOfSeries}. */
+    private static Script seriesOf(Plan plan) {
+        List<String> windows = Splitter.on(',').splitToList(plan.knob(Knob.SERIES_IN_WINDOWS));
+        List<Script> series = new ArrayList<>();
+        for (TimedFault line : plan.faults()) {
+            Integer window = windows.size() == plan.faults().size() ? Ints.tryParse(windows.get(series.size())) : null;
+            checkArgument(
+                    window != null && FaultVariants.waitsForStep(line.fault()),
+                    "knob %s must list one window for each fault, and each fault must name a step",
+                    Knob.SERIES_IN_WINDOWS.label);
+            series.add(scriptOf(window, List.of(line)));
+        }
+        return Script.ofSeries(series);
+    }
+
+    /** @param window the number of the fault window, counted from 1 */
+    private static Script scriptOf(int window, List<TimedFault> faults) {
+        List<Script.Line> lines = faults.stream()
                 .map(line -> new Script.Line(line.at(), "planned", line.fault()))
                 .toList();
-        return new Script(position - 1, Optional.empty(), lines);
+        return new Script(window - 1, Optional.empty(), lines);
     }
 
     private static RunSpec replayingSweep(Plan plan, Script script) {
@@ -150,11 +173,23 @@ public record RunSpec(Plan given, Branch branch) {
             long from = branch instanceof Branch.Calm ? NEVER : generatesFrom();
             return given.withKnob(Knob.GENERATE_FAULTS_FROM, Long.toString(from));
         } else if (!script().series().isEmpty()) {
-            return script().writeSeries(given);
+            return planOfSeries();
         }
         return given.withKnob(Knob.FAULTS_IN_WINDOW, Integer.toString(script().window() + 1))
                 .withSortedFaults(
                         Lists.transform(script().lines(), line -> new TimedFault(line.offset(), line.fault())));
+    }
+
+    private Plan planOfSeries() {
+        List<Map.Entry<Integer, Script.Line>> all = script().series().stream()
+                .flatMap(part -> part.lines().stream().map(line -> Map.entry(part.window() + 1, line)))
+                .sorted(Comparator.comparingLong(each -> each.getValue().offset()))
+                .toList();
+        return given.withKnob(Knob.SERIES_IN_WINDOWS, Joiner.on(',').join(Lists.transform(all, Map.Entry::getKey)))
+                .withFaults(Lists.transform(
+                        all,
+                        each -> new TimedFault(
+                                each.getValue().offset(), each.getValue().fault())));
     }
 
     /** Returns the knobs with which the run's own plan begins. The run adds each other knob when that knob has an effect. */

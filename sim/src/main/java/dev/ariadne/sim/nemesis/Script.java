@@ -1,17 +1,8 @@
 package dev.ariadne.sim.nemesis;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import com.google.common.base.Joiner;
-import com.google.common.base.Splitter;
-import com.google.common.collect.Lists;
-import com.google.common.primitives.Ints;
 import dev.ariadne.sim.nemesis.FaultHistory.Window;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
@@ -63,33 +54,5 @@ public record Script(
     /** Returns the lines for a window. A seed can choose other machines or other faults than the seed that the sweep has seen, and then gets none. */
     public List<Line> linesFor(int position, Window opened) {
         return position == window && space.stream().allMatch(opened.space()::equals) ? lines : List.of();
-    }
-
-    /** Adds the series of this script to a plan, for a run that has hung and therefore has no plan of its own. */
-    Plan writeSeries(Plan plan) {
-        List<Map.Entry<Integer, Line>> all = series.stream()
-                .flatMap(part -> part.lines().stream().map(line -> Map.entry(part.window() + 1, line)))
-                .sorted(Comparator.comparingLong(each -> each.getValue().offset()))
-                .toList();
-        return plan.withKnob(Knob.SERIES_IN_WINDOWS, Joiner.on(',').join(Lists.transform(all, Map.Entry::getKey)))
-                .withFaults(Lists.transform(
-                        all,
-                        each -> new TimedFault(
-                                each.getValue().offset(), each.getValue().fault())));
-    }
-
-    /** Reverses {@link #writeSeries}. */
-    static Script readSeries(Plan plan) {
-        List<String> windows = Splitter.on(',').splitToList(plan.knob(Knob.SERIES_IN_WINDOWS));
-        List<Script> series = new ArrayList<>();
-        for (TimedFault line : plan.faults()) {
-            Integer window = windows.size() == plan.faults().size() ? Ints.tryParse(windows.get(series.size())) : null;
-            checkArgument(
-                    window != null && FaultVariants.waitsForStep(line.fault()),
-                    "knob %s must list one window for each fault, and each fault must name a step",
-                    Knob.SERIES_IN_WINDOWS.label);
-            series.add(new Script(window - 1, Optional.empty(), List.of(new Line(line.at(), "planned", line.fault()))));
-        }
-        return ofSeries(series);
     }
 }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a run has the detector, and which of its races are harmful. */
 public final class RaceCheck {
-
     /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
     public static final int ONE_IN = 5;
 

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * inversely proportional to its passes for each operation so far. The chance depends only on this run, so that the run replays alone.
  */
 public final class DenseSchedule {
-
     /** A longer hold of a dense run is a stall. */
     public static final long LONGEST_HOLD_NANOS = 16_000_000;
 

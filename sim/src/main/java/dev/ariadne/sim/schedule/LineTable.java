@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * replay is the same run.
  */
 public final class LineTable {
-
     private static final Pattern METHOD = Pattern.compile("(.+)\\.([^.]+) ([\\p{XDigit}:,]+)");
     private static final Pattern LINE = Pattern.compile("(\\d{1,9}):(\\p{XDigit}{1,4})");
 

@@ -12,13 +12,12 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 /**
  * The {@linkplain Variation variations} of one run.
  *
- * <p>The seed of a <em>varied run</em> selects most of the variations. The plan of the finished run has a
- * knob for each variation that has had an effect. A plan without that knob gets the regular behaviour, so the plans of earlier releases keep their
- * runs, and a shrinker resets a variation by removing its knob.
+ * <p>The seed of a <em>varied run</em> selects most of the variations. The plan of the finished run has a knob for each variation that has had an effect.
+ * A plan without that knob gets the regular behaviour, so the plans of earlier releases keep their runs, and a shrinker resets a variation by removing
+ * its knob.
  */
 @Internal
 public final class Variations {
-
     private final Set<Variation> selected = EnumSet.noneOf(Variation.class);
     private final Set<Variation> used = EnumSet.noneOf(Variation.class);
     private final Map<Variation, String> examples = new EnumMap<>(Variation.class);

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 
 /** Keeps the plans for {@link FixVerification} beside the folders of the tests, because each batch empties its own folder. */
 public final class KeptPlans {
-
     static final String LABEL = "Verify";
 
     private final Runner runner;

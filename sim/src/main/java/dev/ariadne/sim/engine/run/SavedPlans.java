@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
-
     private SavedPlans() {}
 
     /** Returns the plan of a run, as it is written to a file. */

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
  * <p>A run saves each measurement that it has used as a knob of its plan, so that a replay agrees with it and needs no further run.
  */
 public final class Reference {
-
     private static final String ABSENT = "none";
 
     private final boolean isBeingMeasured;
