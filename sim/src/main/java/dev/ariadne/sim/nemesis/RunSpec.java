@@ -225,7 +225,11 @@ public record RunSpec(Plan given, Branch branch) {
     }
 
     public RunSpec withAllVariations() {
-        return withKnobs(Maps.toMap(Lists.transform(List.of(Variation.values()), each -> each.knob), knob -> "true"));
+        TreeMap<String, String> knobs = new TreeMap<>();
+        for (Variation variation : Variation.values()) {
+            knobs.put(variation.knob, "true");
+        }
+        return withKnobs(knobs);
     }
 
     public RunSpec withoutVariations(List<Variation> removed) {
