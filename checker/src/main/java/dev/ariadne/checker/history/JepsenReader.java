@@ -1,5 +1,6 @@
 package dev.ariadne.checker.history;
 
+import com.google.common.collect.ImmutableSetMultimap;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
@@ -270,15 +271,18 @@ public final class JepsenReader {
         if (isWrite && answer instanceof Map && !writtenMaps.contains(answer)) {
             event.set("output", answer);
         }
-        if (event.extras.isEmpty() || !hasOutcomeField()) {
+        Object flag = answer instanceof List<?> parts && !parts.isEmpty() ? parts.get(0) : answer;
+        boolean isSwap = operation.function().equals("cas") && !Boolean.FALSE.equals(flag);
+        if (event.extras.isEmpty() || !(isSwap || hasOutcomeField())) {
             return;
         }
         FileFacts facts =
-                new FileFacts(Collections.singleton(operation.input()), Set.of("ok"), (function, signal) -> true);
+                new FileFacts(Collections.singleton(operation.input()), Set.of("ok"), false, ImmutableSetMultimap.of());
         RecordedResponse response = new RecordedResponse(source, event, operation.function(), facts);
         String denial = response.denialOfSuccess(answer);
         if (denial == null) {
             response.requireValue();
+            checkSwap(isSwap ? response.doubtAboutSwap() : null, answer);
             return;
         }
         String cause = "an event of type ok also has " + denial;
@@ -289,6 +293,24 @@ public final class JepsenReader {
         if (contradiction == null) {
             contradiction =
                     "warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy;
+        }
+    }
+
+    /**
+     * Handles an {@code ok} event of a compare-and-set with a member that may say that it did not swap. The type decides
+     * in Jepsen's convention, so only a JSON event whose value is a response object is rejected.
+     */
+    private void checkSwap(@Nullable String doubt, @Nullable Object answer) {
+        if (doubt == null) {
+            return;
+        }
+        String cause = doubt + " in this cas of type ok may be the result of the comparison";
+        String remedy = "use the type fail or the value false if the comparison was false";
+        if (answer instanceof Map && !(event.type instanceof Keyword)) {
+            throw error(cause + "; " + remedy);
+        }
+        if (contradiction == null) {
+            contradiction = "warning: " + error(cause).getMessage() + "; all such events count as swaps, so " + remedy;
         }
     }
 

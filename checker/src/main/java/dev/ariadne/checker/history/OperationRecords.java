@@ -1,11 +1,11 @@
 package dev.ariadne.checker.history;
 
+import com.google.common.collect.HashMultimap;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.RecordedResponse.FileFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +30,13 @@ final class OperationRecords {
     private static final List<String> FUNCTION =
             List.of("f", "op", "function", "operation", "method", "command", "type");
     private static final List<String> KEY = List.of("key", "k");
-    static final List<String> INPUT = List.of("input", "value", "val", "v", "arg", "args", "argument");
+    private static final List<String> INPUT = List.of("input", "value", "val", "v", "arg", "args", "argument");
     private static final List<String> CALL = List.of("call", "start", "begin", "invoke", "invoked", "invocation");
     private static final List<String> RETURN = List.of("return", "end", "finish", "complete", "completed", "stop");
+
+    private static final List<String> NAMES_OF_CALL = Stream.of(PROCESS, FUNCTION, KEY, INPUT, CALL, RETURN)
+            .flatMap(List::stream)
+            .toList();
 
     /** Suffixes that the names of time members may have. */
     private static final Pattern UNIT = Pattern.compile("(time|timestamp|ts|at|nanos|micros|millis|ns|us|ms)$");
@@ -47,13 +51,16 @@ final class OperationRecords {
      */
     private final Map<Object, List<Long>> lanes = new LinkedHashMap<>();
 
+    /** The {@link Timestamps#commonScale} of the file. */
+    private double timeScale = 1;
+
     private OperationRecords(EventSource source) {
         this.source = source;
     }
 
     /** Returns whether an event is such a record. The event must have collected its {@link RawEvent#others}. */
     static boolean isOne(RawEvent event) {
-        return !"invoke".equals(RawEvent.name(event.type)) && time(event.others, CALL) != null;
+        return !"invoke".equals(RawEvent.name(event.type)) && timestamp(event, CALL) != null;
     }
 
     /** Converts all records of {@code source}, from which {@code first} has already been read. */
@@ -69,17 +76,28 @@ final class OperationRecords {
     }
 
     private EventSource events(List<RawEvent> records) {
+        // Only calls determine the unit, because some programs give an unfinished operation a huge return time.
+        List<?> calls = records.stream().map(record -> timestamp(record, CALL)).toList();
+        boolean hasFractions = calls.stream().anyMatch(Double.class::isInstance)
+                || records.stream().anyMatch(record -> timestamp(record, RETURN) instanceof Double);
+        timeScale = Timestamps.commonScale(hasFractions, calls);
         for (RawEvent record : records) {
-            record.time = time(record.others, CALL);
+            record.time = time(record, CALL);
             if (record.time == null) {
                 throw source.error(record.position, "the operation has no call time");
             }
         }
         records.sort(Comparator.comparingLong(OperationRecords::call));
         FileFacts facts = facts(records);
-        List<RawEvent> events = new ArrayList<>();
+        List<RecordedResponse> responses = new ArrayList<>();
         for (RawEvent record : records) {
-            add(record, facts, events);
+            responses.add(new RecordedResponse(source, record, function(record, members(record)), facts));
+        }
+        UnknownMembers.mark(responses);
+        responses.forEach(response -> facts.signals().putAll(response.function(), response.signals()));
+        List<RawEvent> events = new ArrayList<>();
+        for (int i = 0; i < records.size(); i++) {
+            add(records.get(i), responses.get(i), events);
         }
         return SortedEvents.of(source, events);
     }
@@ -110,21 +128,18 @@ final class OperationRecords {
         if (results.stream().anyMatch(result -> OutcomeSignal.ofStatus(result) == OutcomeSignal.UNCLEAR)) {
             results.clear();
         }
-        FileFacts values = new FileFacts(written, results, (function, signal) -> true);
-        Map<String, Set<OutcomeSignal>> signals = new HashMap<>();
-        return new FileFacts(
-                written,
-                results,
-                (function, signal) -> signals.computeIfAbsent(function, unused -> signals(records, function, values))
-                        .contains(signal));
+        boolean readsReturnNoMaps = !written.isEmpty() && written.stream().noneMatch(Map.class::isInstance);
+        return new FileFacts(written, results, readsReturnNoMaps, HashMultimap.create());
     }
 
-    /** Returns the signals that occur in the records of a function. */
-    private Set<OutcomeSignal> signals(List<RawEvent> records, String function, FileFacts facts) {
-        return records.stream()
-                .filter(record -> function.equals(functionName(members(record))))
-                .flatMap(record -> new RecordedResponse(source, record, function, facts).signals().stream())
-                .collect(Collectors.toSet());
+    /** Returns whether a member with this normalized name belongs to the call, and not to the response. */
+    static boolean describesCall(String name) {
+        return NAMES_OF_CALL.contains(name);
+    }
+
+    /** Returns the argument of an operation. A read may have its result in the same member. */
+    static @Nullable Object input(RawEvent record) {
+        return find(members(record), INPUT);
     }
 
     /** Returns a record's members, with the parts of its input if that is a request instead of a value to store. */
@@ -146,18 +161,18 @@ final class OperationRecords {
         return members;
     }
 
-    private void add(RawEvent record, FileFacts facts, List<RawEvent> events) {
+    private void add(RawEvent record, RecordedResponse response, List<RawEvent> events) {
         Map<String, Object> members = members(record);
-        String function = function(record, members);
+        String function = response.function();
         long begin = call(record);
-        Long told = time(record.others, RETURN);
-        Long end =
-                told != null && told <= 0 && begin > 0 ? null : told; // some languages write zero for a missing value
+        Long told = time(record, RETURN);
+        // Go writes zero for a missing time, and porcupine's users give an unfinished operation the largest time.
+        boolean isMissing = told == null || (told <= 0 && begin > 0) || told == Long.MAX_VALUE;
+        Long end = isMissing ? null : told;
         if (end != null && end < begin) {
             throw source.error(
                     record.position, "an operation that returns at " + end + ", before its call at " + begin);
         }
-        RecordedResponse response = new RecordedResponse(source, record, function, facts);
         String type = switch (end == null ? response.outcomeWithoutReturn() : response.outcome()) {
             case OK -> "ok";
             case FAIL -> "fail";
@@ -245,15 +260,19 @@ final class OperationRecords {
         return null;
     }
 
-    private static @Nullable Long time(Map<String, Object> members, List<String> names) {
-        for (Map.Entry<String, Object> member : members.entrySet()) {
+    private @Nullable Long time(RawEvent record, List<String> names) {
+        return Timestamps.of(timestamp(record, names), timeScale);
+    }
+
+    /** Returns the value of the first member that has one of the names and holds a timestamp. */
+    private static @Nullable Object timestamp(RawEvent record, List<String> names) {
+        for (Map.Entry<String, Object> member : record.others.entrySet()) {
             String name = member.getKey();
             while (!names.contains(name) && UNIT.matcher(name).find()) {
                 name = UNIT.matcher(name).replaceFirst("");
             }
-            Long time = names.contains(name) ? Timestamps.of(member.getValue()) : null;
-            if (time != null) {
-                return time;
+            if (names.contains(name) && Timestamps.of(member.getValue()) != null) {
+                return member.getValue();
             }
         }
         return null;

@@ -50,8 +50,6 @@ public enum OutcomeSignal {
             Pattern.compile("(http|response|result)?(status|statuscode)|outcome|(http|response)code");
     private static final Pattern CODE_NAME = Pattern.compile("rc|(exit|return|ret|result|grpc)?code");
     private static final Pattern ERROR_LIKE_NAME = Pattern.compile("^err|err$|error|exception|fail(ed|ure|reason)");
-    private static final Pattern OUTCOME_LIKE_NAME =
-            Pattern.compile("status|outcome|timed?out|abort|unknown|^(message|msg|reason|cause)$");
 
     // These patterns match whole values, in lower case and without punctuation or spaces.
     private static final Pattern TRUE_WORD = Pattern.compile("true|yes|1");
@@ -77,10 +75,17 @@ public enum OutcomeSignal {
     private static final Pattern ABSENCE = Pattern.compile("notfound|notexist|nosuch|norows");
     private static final Pattern SERVER = Pattern.compile("leader|host|server|route|session");
     private static final Pattern TROUBLE = Pattern.compile(
-            "^err|error|exception|fail(?!over)|timed?out|deadline|refused|denied|unavailable|(no|not|notthe|wrong)leader");
+            "^err|error|exception|fail(?!over)|abort|reject|timed?out|deadline|refused|denied|unavailable|(no|not|notthe|wrong)leader");
 
     private static final Pattern NAME_DECORATION = Pattern.compile("^(is|has|was)|[?\\s]");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
+
+    /** The prefix with which Python prints a constant of an enum, as in "Status.OK". */
+    private static final Pattern ENUM_TYPE = Pattern.compile("^[A-Z]\\w*\\.(?=[A-Z_]+$)");
+
+    /** An address or a random token, which may contain any word by chance. */
+    private static final Pattern IDENTIFIER = Pattern.compile("(?=.*[\\d/])\\S*");
+
     private static final Pattern HTTP_STATUS = Pattern.compile("([1-5]\\d\\d)\\D*");
 
     /** Returns whether a member with this name can contradict the type {@code ok} of an event. */
@@ -95,7 +100,7 @@ public enum OutcomeSignal {
             return ofError(value);
         }
         if (is(SUCCESS_NAME, name) || (is(EFFECT_NAME, name) && value instanceof Boolean)) {
-            return is(TRUE_WORD, word(value)) ? SUCCESS : is(FALSE_WORD, word(value)) ? NOT_OK : ofStatus(value);
+            return isTrue(value) ? SUCCESS : is(FALSE_WORD, word(value)) ? NOT_OK : ofStatus(value);
         }
         if (is(CODE_NAME, name) && isEmpty(value)) {
             return NO_ERROR;
@@ -107,32 +112,57 @@ public enum OutcomeSignal {
         if (is(END_NAME, name)) {
             return Boolean.FALSE.equals(value) ? INDETERMINATE : NONE;
         }
-        if (name.equals("type") || name.equals("state")) { // these may also name a function or a node's role
+        if (name.equals("type")) { // this member may also name a function
             OutcomeSignal signal = RawEvent.name(value) == null ? NONE : ofStatus(value);
             return signal == UNCLEAR ? NONE : signal;
         }
-        return ofOther(name, value);
+        boolean mayBeLimit = name.equals("timeout") && value instanceof Number;
+        return isFailureFlag(name) && !mayBeLimit && isTrue(value) ? ofStatus(name) : NONE;
     }
 
-    /** Handles flags such as {@code timeout}, and names that only resemble those of outcomes. */
-    private static OutcomeSignal ofOther(String name, @Nullable Object value) {
-        if (value == null || (value instanceof Number number && number.doubleValue() != 1)) {
-            return NONE;
+    /** Returns whether a normalized name is that of a flag such as {@code failed} or {@code timeout}. */
+    static boolean isFailureFlag(String name) {
+        String plain = NAME_DECORATION.matcher(name).replaceAll("");
+        return is(FAILURE_WORD, plain) || is(INDETERMINATE_WORD, plain);
+    }
+
+    /** Returns whether a member without a signal reads like a failure, by its value or by the name of a flag that is set. */
+    static boolean resemblesFailure(String name, @Nullable Object value) {
+        if (value instanceof Number) { // any other number is a counter or a setting
+            return name.equals("timeout") && isTrue(value);
         }
-        boolean isTrue = !(value instanceof Map || value instanceof List) && is(TRUE_WORD, word(value));
-        if (isTrue && name.equals("timeout") && value instanceof Number) {
-            return UNCLEAR; // a flag, or a limit of one second
+        if (has(ERROR_LIKE_NAME, name)) {
+            return ofError(value) != NO_ERROR;
         }
-        if (isTrue && (is(FAILURE_WORD, name) || is(INDETERMINATE_WORD, name))) {
-            return ofStatus(name);
+        if (value instanceof Boolean flag) {
+            return flag ? resemblesFailure(name) : name.contains("succe");
         }
-        if (value instanceof Number) {
-            return NONE; // a counter or a setting
-        }
-        boolean isSuspect = (has(ERROR_LIKE_NAME, name) && ofError(value) != NO_ERROR)
-                || (has(OUTCOME_LIKE_NAME, name) && (isTrue || isTrouble(value)))
-                || (name.contains("succe") && Boolean.FALSE.equals(value));
-        return isSuspect ? UNCLEAR : NONE;
+        String text = RawEvent.name(value);
+        return text != null && !is(IDENTIFIER, text) && resemblesFailure(text);
+    }
+
+    private static boolean resemblesFailure(String text) {
+        String word = word(text);
+        boolean isLogLevel = word.equals("info");
+        return isTrouble(text)
+                || has(LOST_RESPONSE, word)
+                || is(FAILURE_WORD, word)
+                || (is(INDETERMINATE_WORD, word) && !isLogLevel);
+    }
+
+    /** Returns whether a value is a word such as "ok" or "committed". */
+    static boolean isSuccessWord(@Nullable Object value) {
+        return RawEvent.name(value) != null && is(SUCCESS_WORD, word(value));
+    }
+
+    /** Returns a flag that is written as a number or a word as a boolean, and any other value unchanged. */
+    static @Nullable Object asFlag(@Nullable Object value) {
+        return isTrue(value) ? Boolean.TRUE : is(FALSE_WORD, word(value)) ? Boolean.FALSE : value;
+    }
+
+    private static boolean isTrue(@Nullable Object value) {
+        boolean isOtherNumber = value instanceof Number number && number.doubleValue() != 1;
+        return !(isOtherNumber || value instanceof Map || value instanceof List) && is(TRUE_WORD, word(value));
     }
 
     /** Returns the signal of a status word, a boolean or an HTTP status. */
@@ -219,7 +249,7 @@ public enum OutcomeSignal {
 
     private static String word(@Nullable Object value) {
         String name = RawEvent.name(value);
-        String text = name == null ? String.valueOf(value) : name;
+        String text = name == null ? String.valueOf(value) : ENUM_TYPE.matcher(name).replaceFirst("");
         return PUNCTUATION.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
     }
 

@@ -14,6 +14,7 @@ import static dev.ariadne.checker.history.OutcomeSignal.NO_ERROR;
 import static dev.ariadne.checker.history.OutcomeSignal.SUCCESS;
 import static dev.ariadne.checker.history.OutcomeSignal.UNCLEAR;
 
+import com.google.common.collect.SetMultimap;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnWriter;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Both kinds of mistake change verdicts. A success that is read as indeterminate hides violations, and a timeout
  * that is read as a success or a failure invents them. This class therefore rejects a record whose members are unclear
- * or contradict each other.
+ * or contradict each other. {@link UnknownMembers} decides whether a member with an unknown name is unclear.
  */
 final class RecordedResponse {
     /**
@@ -39,14 +40,24 @@ final class RecordedResponse {
      *
      * @param written the values that operations write; an output that equals one of them is data
      * @param statuses the statuses that the writes have in a member such as {@code result}; empty if they have data
-     * @param occurs whether some record of a function has a signal
+     * @param readsReturnNoMaps whether the file has writes, and none of them writes a map
+     * @param signals the signals that occur in the records of each function
      */
-    record FileFacts(Set<Object> written, Set<Object> statuses, BiPredicate<String, OutcomeSignal> occurs) {}
+    record FileFacts(
+            Set<Object> written,
+            Set<Object> statuses,
+            boolean readsReturnNoMaps,
+            SetMultimap<String, OutcomeSignal> signals) {}
 
-    /** A member of a record. A nested member is part of an output, such as {@code {"Value": "1", "Err": ""}}. */
-    private record Member(String field, @Nullable Object value, boolean nested) {
-        String name() {
-            return OperationRecords.normal(field);
+    /**
+     * A member of a record. A nested member is part of an output, such as {@code {"Value": "1", "Err": ""}}.
+     *
+     * @param field the name in the file
+     * @param name the normalized name
+     */
+    record Member(String field, String name, @Nullable Object value, boolean nested) {
+        Member(String field, @Nullable Object value, boolean nested) {
+            this(field, OperationRecords.normal(field), value, nested);
         }
     }
 
@@ -77,10 +88,16 @@ final class RecordedResponse {
 
     private final List<Member> outputs = new ArrayList<>();
 
-    /** A member of the output that has no known meaning, and may therefore be the value. */
-    private @Nullable Member unknownPart;
+    /** The members without a known meaning. They include the output of an update, which the models mostly ignore. */
+    private final List<Member> unknown = new ArrayList<>();
 
-    private boolean hasOutput;
+    private final List<Member> unclear = new ArrayList<>();
+
+    /** An unknown member that may be the value of a read, or the result of a compare-and-set. */
+    private @Nullable Member possibleResult;
+
+    private boolean hasEnvelope;
+    private boolean hasOutputMember;
 
     RecordedResponse(EventSource source, RawEvent record, String function, FileFacts file) {
         this.source = source;
@@ -89,7 +106,6 @@ final class RecordedResponse {
         this.file = file;
         signal(OutcomeSignal.of("type", record.type), new Member("type", record.type, false));
         record.extras.forEach((field, value) -> add(new Member(field, value, false)));
-        dropOverruledMember();
         outputs.sort(Comparator.comparing((Member output) -> !output.name().equals("swapped"))
                 .thenComparingInt(output -> OUTPUT.indexOf(output.name())));
         for (Member output : List.copyOf(outputs)) {
@@ -97,23 +113,38 @@ final class RecordedResponse {
             signal(signal, output);
             if (signal != NONE && (isRead() || isCas())) {
                 outputs.remove(output);
+            } else if (signal == NONE && isUnknownOutput(output.value)) {
+                unknown.add(output);
             }
         }
     }
 
+    private boolean isUnknownOutput(@Nullable Object output) {
+        if (isCas()) { // some programs return the new value, but 0 and 1 may also be flags
+            boolean isNewValue = OperationRecords.input(record) instanceof List<?> pair
+                    && pair.indexOf(output) == 1
+                    && !OutcomeSignal.isEmpty(output);
+            return !isNewValue && !(output instanceof Boolean || output instanceof List);
+        }
+        return UPDATES.contains(function) && RawEvent.name(output) != null && !file.written.contains(output);
+    }
+
     /**
-     * Lets an explicit success overrule a member that only resembles an outcome, such as {@code last_error}. An HTTP
-     * status overrules only an empty member, because some servers send their errors with the status 200.
+     * Returns the first unclear member that no explicit success overrules. An HTTP status overrules only an empty
+     * member, because some servers send their errors with the status 200.
      */
-    private void dropOverruledMember() {
+    private @Nullable Member firstUnclear() {
         Member success = signals.get(SUCCESS);
-        Member unclear = signals.get(UNCLEAR);
-        if (success != null && unclear != null) {
-            boolean mayBeErrorBody = OutcomeSignal.isNumeric(success.value) || unclear.value instanceof Map;
-            if (!mayBeErrorBody || OutcomeSignal.isEmpty(unclear.value)) {
-                signals.remove(UNCLEAR);
+        for (Member member : unclear) {
+            if (success == null) {
+                return member;
+            }
+            boolean mayBeErrorBody = OutcomeSignal.isNumeric(success.value) || member.value instanceof Map;
+            if (mayBeErrorBody && !OutcomeSignal.isEmpty(member.value) && !(member.value instanceof Boolean)) {
+                return member;
             }
         }
+        return null;
     }
 
     static boolean isOutput(String field) {
@@ -124,11 +155,14 @@ final class RecordedResponse {
         String name = member.name();
         Object value = member.value;
         if (OUTPUT.contains(name) && value instanceof Map<?, ?> parts && isEnvelope(parts)) {
-            hasOutput = true;
+            hasEnvelope = true;
             addParts(parts);
         } else if (OUTPUT.contains(name) || (member.nested && VALUE.contains(name))) {
-            if (value != null && (isCas() || !name.equals("swapped"))) {
+            hasOutputMember = true;
+            if (value != null && !name.equals("swapped")) {
                 outputs.add(member);
+            } else if (value != null && isCas()) {
+                outputs.add(new Member(member.field, OutcomeSignal.asFlag(value), member.nested));
             }
         } else if (PRESENCE.contains(name) && value instanceof Boolean found) {
             signal(found ? FOUND : NOT_FOUND, member);
@@ -141,12 +175,12 @@ final class RecordedResponse {
         String name = member.name();
         Object value = member.value;
         OutcomeSignal signal = OutcomeSignal.of(member.field, value);
-        if (signal != NONE) {
+        if (signal != NONE || (Boolean.FALSE.equals(value) && OutcomeSignal.isFailureFlag(name))) {
             signal(signal, member);
-        } else if (value instanceof Map<?, ?> parts && !OperationRecords.INPUT.contains(name) && hasError(parts)) {
+        } else if (value instanceof Map<?, ?> parts && !OperationRecords.describesCall(name) && hasError(parts)) {
             signal(UNCLEAR, member);
-        } else if (member.nested && !METADATA.contains(name) && !OutcomeSignal.isEmpty(value)) {
-            unknownPart = member;
+        } else if (member.nested ? !METADATA.contains(name) : !OperationRecords.describesCall(name)) {
+            unknown.add(member);
         }
     }
 
@@ -166,7 +200,9 @@ final class RecordedResponse {
             return false;
         }
         List<String> names = names(parts);
-        return METADATA.containsAll(names)
+        return UPDATES.contains(function)
+                || (isRead() && file.readsReturnNoMaps)
+                || METADATA.containsAll(names)
                 || names.stream()
                         .anyMatch(name -> OUTPUT.contains(name) || VALUE.contains(name) || PRESENCE.contains(name))
                 || names.stream().anyMatch(OutcomeSignal::canContradictSuccess);
@@ -176,10 +212,13 @@ final class RecordedResponse {
         return parts.keySet().stream().map(OperationRecords::normal).toList();
     }
 
+    /** Returns whether an unknown object, such as the body of a response, reports an error at any depth. */
     private static boolean hasError(Map<?, ?> parts) {
         return parts.entrySet().stream()
-                .map(part -> OutcomeSignal.of(part.getKey(), part.getValue()))
-                .anyMatch(signal -> signal == ERROR || signal == INDETERMINATE || signal == FAILURE);
+                .anyMatch(part -> switch (OutcomeSignal.of(part.getKey(), part.getValue())) {
+                    case ERROR, INDETERMINATE, FAILURE, NOT_OK -> true;
+                    default -> part.getValue() instanceof Map<?, ?> inner && hasError(inner);
+                });
     }
 
     /** Returns the signal of an output that is a status, such as {@code "result": "timeout"}, and NONE for data. */
@@ -216,11 +255,66 @@ final class RecordedResponse {
     }
 
     /** Records a signal. A missing key or a mismatch is a result only for the functions that can observe it. */
-    private void signal(OutcomeSignal signal, Member member) {
+    void signal(OutcomeSignal signal, Member member) {
         boolean isIrrelevant = (signal == MISSING_KEY && !observesKey())
                 || (signal == MISSING_SOMETHING && !isRead())
                 || (signal == MISMATCH && !isCas());
         signals.putIfAbsent(isIrrelevant ? ERROR : signal, member);
+        if (signal == UNCLEAR) {
+            unclear.add(member);
+        }
+    }
+
+    String function() {
+        return function;
+    }
+
+    List<Member> unknownMembers() {
+        return unknown;
+    }
+
+    /** Returns the member that states the success with a word, such as {@code "result": "ok"}. */
+    Optional<Member> successWord() {
+        return Optional.ofNullable(signals.get(SUCCESS)).filter(member -> OutcomeSignal.isSuccessWord(member.value));
+    }
+
+    boolean statesOutcome() {
+        return first(SUCCESS, NO_ERROR, NOT_OK, ERROR, FAILURE, INDETERMINATE) != null;
+    }
+
+    /** Returns whether this is a compare-and-set that is known not to have swapped. */
+    boolean statesMismatch() {
+        return isCas() && (first(MISMATCH, NOT_OK, FAILURE) != null || Boolean.FALSE.equals(firstOutput()));
+    }
+
+    boolean lacksComparisonResult() {
+        Object output = firstOutput();
+        Member success = signals.get(SUCCESS);
+        boolean hasFlag = success != null && success.nested && success.value instanceof Boolean;
+        return isCas() && !hasFlag && !statesMismatch() && !(output instanceof Boolean || output instanceof List);
+    }
+
+    boolean isOutput(Member member) {
+        return outputs.contains(member);
+    }
+
+    boolean returnsWrittenValue() {
+        Object value = outputs.isEmpty() && !hasEnvelope ? OperationRecords.input(record) : firstOutput();
+        return isRead() && !OutcomeSignal.isEmpty(value) && file.written.contains(value);
+    }
+
+    /** Returns whether this is a read without a member for its value, and the given member could hold that value. */
+    boolean couldHoldValue(Member member) {
+        if (!isRead() || hasOutputMember) {
+            return false;
+        }
+        return member.nested
+                ? !OutcomeSignal.isEmpty(member.value)
+                : file.written.contains(member.value) && !record.hasValue() && OperationRecords.input(record) == null;
+    }
+
+    void markAsPossibleResult(Member member) {
+        possibleResult = member;
     }
 
     /** Returns the outcome of an operation that has returned, or throws if the record does not determine it. */
@@ -245,7 +339,11 @@ final class RecordedResponse {
         if (notOk != null && success == null) {
             return outcomeOfFalseFlag(notOk);
         }
-        reject(signals.get(UNCLEAR), "a success, a failure or an unknown outcome");
+        reject(firstUnclear(), "a success, a failure or an unknown outcome");
+        if (possibleResult != null && isCas()) {
+            throw error(text(possibleResult) + " in this cas may be the result of the comparison; add "
+                    + source.field("swapped") + " with the value true or false");
+        }
         return Outcome.OK;
     }
 
@@ -264,7 +362,7 @@ final class RecordedResponse {
             return Outcome.OK;
         }
         reject(observesKey() && mayBeResult ? flag : null, "a missing key or an error");
-        boolean mayBeUnused = mayBeResult && !file.occurs.test(function, SUCCESS);
+        boolean mayBeUnused = mayBeResult && !occurs(function, SUCCESS);
         reject(mayBeUnused ? flag : null, "a failure or an unused field, because it is never true for this function");
         if (isRead() && !OutcomeSignal.isEmpty(firstOutput())) {
             throw error(text(flag) + " contradicts " + text(outputs.get(0)) + "; remove the member that is wrong");
@@ -288,7 +386,7 @@ final class RecordedResponse {
     /** Returns the output of a successful operation. A read without an output has its result in {@code value}. */
     @Nullable
     Object output(@Nullable Object value) {
-        Object output = outputs.isEmpty() && !hasOutput && isRead() ? value : firstOutput();
+        Object output = outputs.isEmpty() && !hasEnvelope && isRead() ? value : firstOutput();
         if (isCas()) {
             if (has(MISMATCH) || has(NOT_OK)) {
                 return output instanceof List ? output : false;
@@ -305,8 +403,8 @@ final class RecordedResponse {
             }
             return isRead() ? null : Boolean.FALSE;
         }
-        if (output == null && isRead() && unknownPart != null) {
-            throw error("the output has " + text(unknownPart) + " but no " + source.field("value")
+        if (output == null && isRead() && possibleResult != null) {
+            throw error("the read has " + text(possibleResult) + " but no " + source.field("value")
                     + "; give that name to the value that was read, and use null for a missing key");
         }
         return function.equals("delete") && has(FOUND) ? true : output;
@@ -314,8 +412,12 @@ final class RecordedResponse {
 
     /** Returns false for a flag such as {@code found} that only reads set, although all functions share it. */
     private boolean setsPresence() {
-        boolean isShared = file.occurs.test("put", NOT_FOUND) || file.occurs.test("write", NOT_FOUND);
-        return isRead() || !isShared || file.occurs.test(function, FOUND);
+        boolean isShared = occurs("put", NOT_FOUND) || occurs("write", NOT_FOUND);
+        return isRead() || !isShared || occurs(function, FOUND);
+    }
+
+    private boolean occurs(String someFunction, OutcomeSignal signal) {
+        return file.signals.containsEntry(someFunction, signal);
     }
 
     /** Rejects the event of a read that has its result in an output, because it would count as a read of nil. */
@@ -340,6 +442,18 @@ final class RecordedResponse {
         return denial == null ? null : text(denial);
     }
 
+    /** Describes an unknown member that may say that the comparison of a compare-and-set was false, or returns null. */
+    @Nullable
+    String doubtAboutSwap() {
+        return unknown.stream()
+                .filter(member -> lacksComparisonResult() && !UnknownMembers.isCircumstance(member.name))
+                .filter(member -> member.nested || isOutput(member) || member.value instanceof Boolean)
+                .filter(member -> Boolean.FALSE.equals(OutcomeSignal.asFlag(member.value)))
+                .map(this::text)
+                .findFirst()
+                .orElse(null);
+    }
+
     /** Returns whether the only denial of a success is a former keyword of a Jepsen client, such as {@code "already-exists"}. */
     boolean hasOnlyRemark() {
         Member error = signals.get(ERROR);
@@ -359,7 +473,7 @@ final class RecordedResponse {
         return OperationRecords.READS.contains(function);
     }
 
-    private boolean isCas() {
+    boolean isCas() {
         return function.equals("cas");
     }
 

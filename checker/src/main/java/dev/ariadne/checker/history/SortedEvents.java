@@ -39,6 +39,9 @@ final class SortedEvents implements EventSource {
             events.add(event);
             event = new RawEvent();
         } while (source.read(event));
+        List<?> times = events.stream().map(each -> each.time).toList();
+        double scale = Timestamps.commonScale(times.stream().anyMatch(Double.class::isInstance), times);
+        events.forEach(each -> each.time = Timestamps.of(each.time, scale));
         return of(source, events);
     }
 

@@ -5,14 +5,15 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parses timestamps: integers in any unit, fractional seconds or milliseconds, or a date and time. */
+/** Parses timestamps: integers in any unit, fractional numbers, or a date and time. */
 final class Timestamps {
     private static final double NANOS = 1e9;
 
-    /** A time since 1970 is interpreted as seconds if it is below this value, and otherwise as milliseconds. */
-    private static final double SECONDS_MAX = 9e9;
+    /** The largest count of nanoseconds to which a fractional time is scaled. It is in the year 2255. */
+    private static final double NANOS_MAX = 9e18;
 
     private Timestamps() {}
 
@@ -22,9 +23,39 @@ final class Timestamps {
             return number;
         }
         if (time instanceof Double number) {
-            return Math.round(number * (Math.abs(number) < SECONDS_MAX ? NANOS : NANOS / 1e3));
+            return Math.round(number * scale(Math.abs(number)));
         }
         return time instanceof String text ? parsed(text.strip()) : null;
+    }
+
+    /** Like {@link #of(Object)}, and multiplies a number by the {@link #commonScale} of its file. */
+    static @Nullable Long of(@Nullable Object time, double scale) {
+        boolean isScaled = time instanceof Double || (time instanceof Long && scale != 1);
+        return isScaled && time instanceof Number number ? Long.valueOf(Math.round(number.doubleValue() * scale)) : of(time);
+    }
+
+    /**
+     * Returns the factor that turns all numeric times of a file into integers. It applies to integers too, because Go and
+     * JavaScript write the time 2.0 as 2.
+     *
+     * @param hasFractions whether any time in the file is a fractional number
+     * @param times the times that determine the unit
+     */
+    static double commonScale(boolean hasFractions, List<?> times) {
+        double largest = 0;
+        for (Object time : times) {
+            largest = time instanceof Number number ? Math.max(largest, Math.abs(number.doubleValue())) : largest;
+        }
+        return hasFractions ? scale(largest) : 1;
+    }
+
+    /** Treats a time as seconds, or as the largest smaller unit in which it does not overflow. */
+    private static double scale(double time) {
+        double scale = NANOS;
+        while (scale > 1 && time * scale >= NANOS_MAX) {
+            scale /= 1e3;
+        }
+        return scale;
     }
 
     private static @Nullable Long parsed(String text) {

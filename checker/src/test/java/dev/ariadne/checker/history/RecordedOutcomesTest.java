@@ -78,6 +78,8 @@ class RecordedOutcomesTest {
         get    | "ok":false                                        | UNKNOWN
         get    | "error":"leader not found"                        | UNKNOWN
         get    | "found":false,"error":"timeout"                   | UNKNOWN
+        put    | "status":"Status.OK"                              | OK
+        put    | "code":"StatusCode.DEADLINE_EXCEEDED"             | UNKNOWN
         put    | "status":"NO_CONTENT"                             | OK
         put    | "status":"ok","timeout":1                         | OK
         put    | "ok":true,"last_error":"timeout"                  | OK
@@ -108,6 +110,7 @@ class RecordedOutcomesTest {
         get    | "output":{"revision":7}                           | nil
         get    | "output":{"value":{"error":"disk"}}               | {"error" "disk"}
         get    | "output":{"name":"ann"}                           | {"name" "ann"}
+        get    | "output":{"header":{"term":2},"value":null}       | nil
         delete | "status":404                                      | false
         cas    | "output":{"ok":false}                             | false
         cas    | "output":{"Succeeded":true}                       | true
@@ -123,7 +126,12 @@ class RecordedOutcomesTest {
         delete | "found":false                                     | false
         delete | "found":true                                      | true
         cas    | "output":{"Value":"3","Swapped":false}            | false
-        cas    | "status":"ok","output":{"matched":false}          | {"matched" false}
+        cas    | "swapped":0                                       | false
+        cas    | "output":{"Swapped":1}                            | true
+        cas    | "status":200,"swapped":"False"                    | false
+        cas    | "swapped":true,"conflict":false                   | true
+        cas    | "ok":true,"retried":false                         | true
+        cas    | "result":"2"                                      | "2"
         cas    | "status":412                                      | false
         """)
     void successful_operation_has_its_output(String function, String members, String output) {
@@ -160,6 +168,19 @@ class RecordedOutcomesTest {
         get    | "error":"KeyError('preset')"                      | a missing key or an error
         get    | "error":"Keyspace ks does not exist"              | a missing key or an error
         cas    | "ok":false                                        | a false comparison
+        cas    | "status":"ok","output":{"matched":false}          | "matched" = false in this cas may be the result
+        cas    | "result":{"matchedCount":0}                       | "matchedCount" = 0 in this cas may be the result
+        cas    | "ok":true,"conflict":true                         | add "swapped"
+        cas    | "error":"","rows":0                               | add "swapped"
+        cas    | "result":0                                        | add "swapped"
+        cas    | "result":"conflict"                               | add "swapped"
+        cas    | "swapped":"perhaps"                               | "swapped" = "perhaps"
+        put    | "state":"unknown"                                 | "state" = "unknown"
+        put    | "verdict":"rejected"                              | "verdict" = "rejected"
+        put    | "detail":"connection reset by peer"               | "detail" = "connection reset by peer"
+        put    | "result":{"matched":false}                        | "matched" = false
+        put    | "http":{"body":{"ok":false}}                      | "http" =
+        put    | "status":200,"ok":null,"message":"timed out"        | "message" = "timed out"
         """)
     void ambiguous_record_is_rejected_with_its_line_and_member(String function, String members, String words) {
         assertThatThrownBy(() -> read(function, members))
@@ -185,6 +206,84 @@ class RecordedOutcomesTest {
                 .get(1);
         assertThat(operation.outcome()).isEqualTo(Outcome.OK);
         assertThat(EdnWriter.excerpt(operation.output())).isEqualTo(output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        "node":"n1"                  | "node":"unknown"
+        "state":"leader"             | "state":"unknown"
+        "level":"info"               | "level":"info"
+        "test":"timeout"             | "test":"timeout"
+        "trace_id":"aa"              | "trace_id":"errx"
+        "token":"4f"                 | "token":"Err9eOf"
+        "url":"/x"                   | "url":"/x?timeout=long"
+        "latency":1.5                | "latency":0
+        "retry":false                | "retry":true
+        "tls":false                  | "tls":false
+        "error":null,"sync":false    | "error":null,"sync":true
+        "ok":true,"note":""          | "ok":true,"note":"after a timeout"
+        """)
+    void harmless_member_does_not_change_the_history(String usual, String ofSecondWrite) {
+        assertThat(staleRead(usual, ofSecondWrite)).isEqualTo(staleRead("\"a\":1", "\"a\":1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        "state":""                   | "state":"unknown"
+        "verdict":"ok"               | "verdict":"nack"
+        "result":"ok"                | "result":"nack"
+        "persisted":true             | "persisted":false
+        "attempt":1                  | "dropped":true
+        "error":"","why":""          | "error":"","why":"EOF"
+        """)
+    void unknown_member_that_could_state_the_outcome_is_rejected(String usual, String ofSecondWrite) {
+        assertThatThrownBy(() -> staleRead(usual, ofSecondWrite))
+                .hasMessageStartingWith("in:2:1: ")
+                .hasMessageContaining("replace it with a \"status\"");
+    }
+
+    @Test
+    void state_is_a_status_if_it_also_states_successes() {
+        assertThat(staleRead("\"state\":\"ok\"", "\"state\":\"unknown\"").operations())
+                .extracting(Operation::outcome)
+                .containsExactly(Outcome.OK, Outcome.UNKNOWN, Outcome.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"got\":\"1\"", "\"output\":{\"data\":\"1\"}"})
+    void value_of_a_read_under_an_unknown_name_is_rejected(String member) {
+        String records = """
+                {"op":"put","value":"1","call":1,"return":2}
+                {"op":"get",%s,"call":3,"return":4}
+                """;
+        assertThatThrownBy(() -> JepsenReader.parse("in", records.formatted(member), false))
+                .hasMessageStartingWith("in:2:1: the read has ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"matched\":false}", "[1,2],\"swapped\":0"})
+    void json_event_of_a_swap_must_not_have_a_false_result(String value) {
+        String events = events("\"cas\",\"value\":[1,2]", "\"value\":" + value);
+        assertThatThrownBy(() -> JepsenReader.parse("in", events, false)).hasMessageStartingWith("in:2:1: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5, 1.5, 2, 2.5", "1.7e15, 1.71e15, 1.72e15, 1.73e15", "8.0e9, 8.5e9, 9.5e9, 9.6e9"})
+    void fractional_times_keep_their_order(String call, String end, String laterCall, String laterEnd) throws IOException {
+        String records = """
+                {"op":"put","value":1,"call":%s,"return":%s}
+                {"op":"get","value":1,"call":%s,"return":%s}
+                """;
+        String events = """
+                {"process":0,"type":"invoke","f":"put","time":%s} {"process":0,"type":"ok","time":%s}
+                {"process":1,"type":"invoke","f":"get","time":%s} {"process":1,"type":"ok","time":%s}
+                """;
+        for (String text : List.of(records, events)) {
+            Path file = Files.writeString(directory.resolve("history"), text.formatted(call, end, laterCall, laterEnd));
+            assertThat(JepsenReader.record(file, false, true).history().operations())
+                    .extracting(operation -> operation.function() + " " + operation.invoked().event())
+                    .containsExactly("put 0", "get 2");
+        }
     }
 
     @Test
@@ -223,6 +322,14 @@ class RecordedOutcomesTest {
         assertThat(JepsenReader.parse("in", records, false).operations())
                 .extracting(Operation::outcome)
                 .containsExactly(Outcome.UNKNOWN, Outcome.OK);
+    }
+
+    @Test
+    void largest_return_time_means_that_the_operation_never_returned() {
+        String record = "{\"op\":\"get\",\"call\":1,\"return\":" + Long.MAX_VALUE + "}";
+        assertThat(JepsenReader.parse("in", record, false).operations())
+                .extracting(Operation::outcome)
+                .containsExactly(Outcome.UNKNOWN);
     }
 
     @Test
@@ -330,6 +437,15 @@ class RecordedOutcomesTest {
         return JepsenReader.parse("in", record.formatted(function, input, members), false)
                 .operations()
                 .get(0);
+    }
+
+    private static History staleRead(String usual, String ofSecondWrite) {
+        String records = """
+                {"op":"put","value":"1","call":1,"return":2,%1$s}
+                {"op":"put","value":"2","call":3,"return":4,%2$s}
+                {"op":"get","value":"1","call":5,"return":6,%1$s}
+                """;
+        return JepsenReader.parse("in", records.formatted(usual, ofSecondWrite), false);
     }
 
     private static String events(String call, String completion) {
