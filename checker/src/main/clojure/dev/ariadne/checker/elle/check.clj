@@ -1,6 +1,7 @@
 (ns dev.ariadne.checker.elle.check
   "The isolation checker with Elle's interface. It takes options and a history of Clojure maps, and returns a map with
-  Elle's keys. See dev.ariadne.checker.elle.list-append and dev.ariadne.checker.elle.rw-register."
+  Elle's keys. The metadata of that map has :outcomes, the numbers of :succeeded, :failed and :indeterminate
+  transactions. See dev.ariadne.checker.elle.list-append and dev.ariadne.checker.elle.rw-register."
   (:require [clojure.java.io :as io]
             [dev.ariadne.checker.elle.anomalies :as anomalies]
             [dev.ariadne.checker.elle.versions :as versions]
@@ -111,7 +112,7 @@
   (let [report (IsolationReport. verdict)]
     (io/make-parents (io/file directory "isolation.html"))
     (spit (io/file directory "isolation.html") (.html report "history"))
-    (spit (io/file directory "isolation.txt") (str (.headline report) "\n\n" (.text report)))))
+    (spit (io/file directory "isolation.txt") (str (.headline report) "\n" (.text (.outcomes verdict) "transaction") "\n\n" (.text report)))))
 
 (def ^:private known-options
   "Elle's options. The search is limited in steps and draws no plots, so those for timeouts and plots have nothing to configure."
@@ -190,23 +191,27 @@
                                                       (seq (:cyclic assumed)) (conj ConsistencyModel/READ_UNCOMMITTED))))
         weakest     (ConsistencyModel/weakest excluded)
         decisions   (set (map #(.decision ^IsolationVerdict %) verdicts))
-        committed?  (boolean (some #(= :ok (:type %)) shown))]
+        committed?  (boolean (some #(= :ok (:type %)) shown))
+        counts      (.outcomes ^IsolationVerdict (first verdicts))
+        outcomes    {:succeeded (.succeeded counts), :failed (.failed counts), :indeterminate (.indeterminate counts)}]
     (when directory
       (write-reports! directory (or (first (filter broken? verdicts)) (first verdicts))))
-    (cond
-      (or (some broken? verdicts) (seq found))
-      {:valid?        false
-       :anomaly-types (vec (sort (distinct (map :type found))))
-       :anomalies     (group-by :type found)
-       :not           (into (sorted-set) (map model-name) weakest)
-       :also-not      (into (sorted-set) (comp (remove (set weakest)) (map model-name)) excluded)
-       :strongest     (into (sorted-set) (map #(keyword (.title ^ConsistencyModel %)))
-                            (.strongest ^IsolationVerdict (first verdicts)))}
+    (with-meta
+      (cond
+        (or (some broken? verdicts) (seq found))
+        {:valid?        false
+         :anomaly-types (vec (sort (distinct (map :type found))))
+         :anomalies     (group-by :type found)
+         :not           (into (sorted-set) (map model-name) weakest)
+         :also-not      (into (sorted-set) (comp (remove (set weakest)) (map model-name)) excluded)
+         :strongest     (into (sorted-set) (map #(keyword (.title ^ConsistencyModel %)))
+                              (.strongest ^IsolationVerdict (first verdicts)))}
 
-      (not committed?)
-      {:valid? :unknown, :anomaly-types [:empty-transaction-graph], :anomalies {:empty-transaction-graph true}}
+        (not committed?)
+        {:valid? :unknown, :anomaly-types [:empty-transaction-graph], :anomalies {:empty-transaction-graph true}}
 
-      (contains? decisions Decision/UNKNOWN)
-      {:valid? :unknown, :anomaly-types [:cycle-search-timeout], :anomalies {:cycle-search-timeout true}}
+        (contains? decisions Decision/UNKNOWN)
+        {:valid? :unknown, :anomaly-types [:cycle-search-timeout], :anomalies {:cycle-search-timeout true}}
 
-      :else {:valid? true})))
+        :else {:valid? true})
+      {:outcomes outcomes})))

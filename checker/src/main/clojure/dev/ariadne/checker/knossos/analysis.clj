@@ -15,6 +15,9 @@
       the :pending operations that are not linearized, and the :last-op that is
     :final-paths - if not valid, the paths from those configurations to the rejection of :op, shortest first
     :cause - if unknown, :timeout or a message
+    :warning - present if the history is valid only because no operation succeeded
+
+  The metadata of the result has :outcomes, the numbers of :succeeded, :failed and :indeterminate operations.
 
   Configurations and final paths are lazy and limited in number, so they never delay the verdict. They are empty if
   wgl decided and linear takes too long to find them."
@@ -166,5 +169,9 @@
   (options/check-spelling #{:max-steps :time-limit} opts)
   (let [prepared (prepare model history)
         budget   (budget/budget (or max-steps Long/MAX_VALUE))
-        decide   #(search (:problem prepared) (:fresh prepared) budget false)]
-    (result prepared explain (if time-limit (within budget time-limit decide) (decide)))))
+        decide   #(search (:problem prepared) (:fresh prepared) budget false)
+        found    (result prepared explain (if time-limit (within budget time-limit decide) (decide)))
+        outcomes (history/outcomes history)]
+    (cond-> (with-meta found {:outcomes outcomes})
+      (and (true? (:valid? found)) (= 0 (:succeeded outcomes)))
+      (assoc :warning "no operation succeeded, so the history shows nothing about the system"))))

@@ -100,6 +100,7 @@
 (defn analysis
   "Analyzes operations with the competition, a named Clojure model and a step budget."
   [model initial operations max-steps]
-  (to-java (competition/analysis (model/named model (from-java initial))
-                                 (sort-by :index (mapcat events operations))
-                                 {:max-steps max-steps})))
+  (let [result (competition/analysis (model/named model (from-java initial))
+                                     (sort-by :index (mapcat events operations))
+                                     {:max-steps max-steps})]
+    (to-java (merge result (meta result)))))

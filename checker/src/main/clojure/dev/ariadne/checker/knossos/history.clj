@@ -41,6 +41,13 @@
           (refuse place op (str "has the :type " (pr-str (:type op)) ", not :invoke, :ok, :fail or :info"))))
       (vec ended))))
 
+(defn outcomes
+  "Returns the numbers of operations as {:succeeded n, :failed n, :indeterminate n}."
+  [history]
+  (let [types (frequencies (map :type history))
+        known {:succeeded (:ok types 0), :failed (:fail types 0)}]
+    (assoc known :indeterminate (reduce - (:invoke types 0) (vals known)))))
+
 (defn complete
   "Copies results into invocations. The invocation of an :ok operation gets the value of its completion, such as the
   result of a read. For a failed operation, a missing value is copied in either direction, and the invocation gets

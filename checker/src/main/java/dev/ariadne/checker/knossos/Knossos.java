@@ -44,7 +44,7 @@ public final class Knossos {
     /**
      * Returns Knossos' analysis of one object's operations, as an immutable map that {@code EdnWriter} can print. Its
      * keys are {@code :valid?}, {@code :analyzer}, {@code :op}, {@code :previous-ok}, {@code :last-op},
-     * {@code :configs}, {@code :final-paths} and {@code :cause}; see the namespace
+     * {@code :configs}, {@code :final-paths}, {@code :cause}, {@code :warning} and {@code :outcomes}; see the namespace
      * {@code dev.ariadne.checker.knossos.analysis}. Configurations and final paths are computed lazily.
      *
      * @param model the name of a Knossos model: noop, register, cas-register, multi-register, mutex, set, fifo-queue or

@@ -64,7 +64,7 @@ public final class Durability {
         Set<@Nullable Object> present = elements(RecordedValues.copyOf(survivors));
         List<Write> writes = writes(history);
         List<Write> lost = present.contains(null) ? missing(writes, present) : lostDespiteDeletes(writes, present);
-        failIfAny(lost, writes, null);
+        failIfAny(history, lost, writes, null);
         if (!present.contains(null) && writes.stream().allMatch(write -> write.isDelete() || !write.operation.ok())) {
             throw AssertionMessages.nothingToCheck("durability", "only deletes were acknowledged", history);
         }
@@ -144,7 +144,7 @@ public final class Durability {
         List<Write> lost = new ArrayList<>();
         byKey.forEach((key, ofKey) -> lost.addAll(lost(ofKey, state.get(key))));
         lost.sort(Comparator.comparingInt(write -> write.operation.invoked().event()));
-        failIfAny(lost, writes, state);
+        failIfAny(history, lost, writes, state);
     }
 
     /** Returns the lost writes of one key. Of the writes that replace the value, only the last acknowledged one can be lost. */
@@ -224,7 +224,7 @@ public final class Durability {
     }
 
     private static void failIfAny(
-            List<Write> lost, List<Write> writes, @Nullable Map<@Nullable Object, @Nullable Object> state) {
+            Recorder history, List<Write> lost, List<Write> writes, @Nullable Map<@Nullable Object, @Nullable Object> state) {
         if (lost.isEmpty()) {
             return;
         }
@@ -246,7 +246,7 @@ public final class Durability {
         if (lost.size() > SHOWN_MAX) {
             message.append("\n  and ").append(lost.size() - SHOWN_MAX).append(" more");
         }
-        throw new AssertionError(message.toString());
+        throw new AssertionError(message + "\n" + history);
     }
 
     private static String describe(Write write, @Nullable Map<?, ?> state) {

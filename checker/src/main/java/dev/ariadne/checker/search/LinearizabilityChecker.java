@@ -2,6 +2,7 @@ package dev.ariadne.checker.search;
 
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Partition;
@@ -34,7 +35,7 @@ public final class LinearizabilityChecker {
      */
     @Internal
     public static Verdict check(Engine engine, Model<?> model, History history, Limits limits) {
-        return check(engine, model.partitions(history), limits, 1);
+        return check(engine, model.partitions(history), limits, 1).withOutcomes(OutcomeCounts.of(history));
     }
 
     /**

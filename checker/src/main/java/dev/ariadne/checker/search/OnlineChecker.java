@@ -3,6 +3,8 @@ package dev.ariadne.checker.search;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.Outcome;
+import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.model.Model;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,6 +31,9 @@ public final class OnlineChecker {
     private final Map<Integer, Integer> open = new LinkedHashMap<>();
 
     private Answer answer = Answer.LINEARIZABLE;
+    private int invoked;
+    private int succeeded;
+    private int failed;
 
     /**
      * Creates a checker.
@@ -52,6 +57,7 @@ public final class OnlineChecker {
         OnlineObject object =
                 objects.computeIfAbsent(model.object(operation), unused -> new OnlineObject(model, stepBudget, tuning));
         open.put(operation.invoked().event(), object.invoke(operation));
+        invoked++;
     }
 
     /**
@@ -66,6 +72,11 @@ public final class OnlineChecker {
         OnlineObject object = objects.get(model.object(operation));
         checkArgument(object != null, "%s completes on a different object than its invocation", operation);
         Answer ofObject = object.complete(number, operation);
+        if (operation.ok()) {
+            succeeded++;
+        } else if (operation.outcome() == Outcome.FAIL) {
+            failed++;
+        }
         if (ofObject.compareTo(answer) > 0) {
             answer = ofObject;
         }
@@ -79,5 +90,10 @@ public final class OnlineChecker {
      */
     public Answer answer() {
         return answer;
+    }
+
+    /** Returns the numbers of operations on which the {@link #answer} rests. Open operations count as indeterminate. */
+    public OutcomeCounts outcomes() {
+        return new OutcomeCounts(succeeded, failed, invoked - succeeded - failed);
     }
 }

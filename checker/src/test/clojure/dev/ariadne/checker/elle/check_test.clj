@@ -26,6 +26,9 @@
   (is (= {:valid? true} (list-append/check {:consistency-models [:snapshot-isolation]} write-skew)))
   (is (false? (:valid? (list-append/check {:consistency-models [:snapshot-isolation], :anomalies [:G2-item]} write-skew)))))
 
+(deftest the-result-has-the-outcome-counts
+  (is (= {:succeeded 2, :failed 0, :indeterminate 0} (:outcomes (meta (list-append/check write-skew))))))
+
 (deftest a-history-without-commits-is-unknown
   (is (= :unknown (:valid? (list-append/check [{:process 0, :type :invoke, :f :txn, :value [[:append 1 1]]}
                                                {:process 0, :type :fail, :f :txn, :value [[:append 1 1]]}])))))

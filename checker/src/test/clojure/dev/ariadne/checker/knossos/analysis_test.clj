@@ -135,6 +135,12 @@
                        :pending [{:process 2, :type :invoke, :f :write, :value 5, :index 2}]}]}
            (dissoc analysis :analyzer)))))
 
+(deftest the-result-has-the-outcome-counts-and-warns-if-nothing-succeeded
+  (doseq [analysis (analyses (model/register) (history [0 :invoke :write 1] [0 :fail :write 1] [:nemesis :info :start nil]
+                                                       [1 :invoke :write 2] [1 :info :write 2] [2 :invoke :read nil]))]
+    (is (= {:succeeded 0, :failed 1, :indeterminate 2} (:outcomes (meta analysis))))
+    (is (string? (:warning analysis)))))
+
 (deftest the-result-names-its-analyzer
   (is (= [:linear :wgl :linear] (map :analyzer (analyses (model/cas-register) failed-write-read)))))
 

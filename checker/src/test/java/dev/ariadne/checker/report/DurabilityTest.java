@@ -34,7 +34,8 @@ class DurabilityTest {
         assertThatThrownBy(() -> Durability.assertHolds(history, List.of("a", "b")))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("Acknowledged writes were lost: 1 of 2, starting with \"c\".\n"
-                        + "  \"c\", acknowledged to client 0 at 3.865 s");
+                        + "  \"c\", acknowledged to client 0 at 3.865 s\n"
+ + "3 operations: 2 succeeded, 0 failed, 1 indeterminate");
     }
 
     @Test
@@ -44,7 +45,7 @@ class DurabilityTest {
         }
         assertThatThrownBy(() -> Durability.assertHolds(history, List.of(0L)))
                 .hasMessageStartingWith("Acknowledged writes were lost: 99 of 100, starting with 1.")
-                .hasMessageEndingWith("\n  and 94 more");
+                .hasMessageContaining("\n  and 94 more\n");
     }
 
     @Test

@@ -1,11 +1,13 @@
 package dev.ariadne.checker.transaction.isolation;
 
+import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.model.Occurrence;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The result of checking a history of transactions.
@@ -24,4 +26,9 @@ public record IsolationVerdict(
         Decision decision,
         List<Occurrence> occurrences,
         Set<ConsistencyModel> strongest,
-        Set<ConsistencyModel> undecided) {}
+        Set<ConsistencyModel> undecided) {
+    /** Returns the numbers of committed, aborted and indeterminate transactions. */
+    public OutcomeCounts outcomes() {
+        return OutcomeCounts.of(IntStream.range(0, history.size()).mapToObj(history::outcome));
+    }
+}

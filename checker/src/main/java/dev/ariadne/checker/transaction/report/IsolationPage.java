@@ -41,7 +41,7 @@ final class IsolationPage {
         String facts = report.verdict.history().kind().title() + ", "
                 + report.verdict.history().size() + " transactions";
         out.append(beginning(source, facts, title(), report.strongest()));
-        remarks(List.of(report.counts().text("transaction")), out);
+        remarks(List.of(report.verdict.outcomes().text("transaction")), out);
         remarks(report.remarks(), out);
         models();
         report.shown.forEach(this::anomaly);

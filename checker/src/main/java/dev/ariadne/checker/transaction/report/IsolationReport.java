@@ -1,6 +1,5 @@
 package dev.ariadne.checker.transaction.report;
 
-import dev.ariadne.checker.history.OutcomeCounts;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.isolation.IsolationVerdict;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
@@ -82,14 +81,9 @@ public final class IsolationReport implements TransactionReport {
         facts.add(strongest());
         facts.add("model " + verdict.history().kind().title() + ", transactions "
                 + verdict.history().size());
-        facts.add(counts().text("transaction"));
+        facts.add(verdict.outcomes().text("transaction"));
         facts.addAll(remarks());
         return facts;
-    }
-
-    OutcomeCounts counts() {
-        TransactionHistory history = verdict.history();
-        return OutcomeCounts.of(IntStream.range(0, history.size()).mapToObj(history::outcome));
     }
 
     /** Returns the remarks on how the history was read, and a warning if a pass does not rest on any read. */

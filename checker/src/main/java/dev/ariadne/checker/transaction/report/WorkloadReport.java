@@ -48,7 +48,7 @@ public final class WorkloadReport implements TransactionReport {
     @Override
     public List<String> facts() {
         List<String> lines = new ArrayList<>(found());
-        lines.add(findings.counts().text("operation"));
+        lines.add(findings.outcomes().text("operation"));
         lines.addAll(remarks);
         return lines;
     }
@@ -79,7 +79,7 @@ public final class WorkloadReport implements TransactionReport {
     public String html(String source) {
         StringBuilder out =
                 new StringBuilder(IsolationPage.beginning(source, workload, headline(), String.join("; ", found())));
-        IsolationPage.remarks(List.of(findings.counts().text("operation")), out);
+        IsolationPage.remarks(List.of(findings.outcomes().text("operation")), out);
         IsolationPage.remarks(remarks, out);
         for (Finding finding : findings.findings()) {
             out.append("<section>\n<h2>")
@@ -103,7 +103,7 @@ public final class WorkloadReport implements TransactionReport {
         data.put("model", workload);
         data.put("valid", IsolationData.valid(decision()));
         data.putAll(findings.facts());
-        data.put("outcomes", findings.counts().json());
+        data.put("outcomes", findings.outcomes().json());
         data.put("remarks", remarks);
         List<Object> all = new ArrayList<>();
         for (Finding finding : findings.findings()) {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The findings of a workload check, grouped by kind, with descriptions of the first few of each. */
@@ -60,8 +59,7 @@ public final class Findings {
     }
 
     /** Returns the numbers of successful, failed and indeterminate operations. */
-    @Internal
-    public OutcomeCounts counts() {
+    public OutcomeCounts outcomes() {
         return counts;
     }
 
