@@ -3,8 +3,8 @@ package dev.ariadne.checker.history;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ final class Timestamps {
             boolean zoned = text.endsWith("Z") || text.matches(".*T.*[+-].*");
             return nanos(
                     zoned
-                            ? OffsetDateTime.parse(text).toInstant()
+                            ? ZonedDateTime.parse(text.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2")).toInstant()
                             : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC));
         } catch (DateTimeException noDate) {
             return null;

@@ -1,7 +1,9 @@
 package dev.ariadne.checker.history;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import dev.ariadne.checker.history.RecordedResponse.Member;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +26,9 @@ final class UnknownMembers {
 
     private static final Pattern ROLE = Pattern.compile("(?i)(state)?(leader|follower)");
 
+    /** A member with this many different texts holds identifiers, which may contain a failure word by chance. */
+    private static final int IDENTIFIERS_MIN = 30;
+
     /** A pair of a member's name and value. */
     private record Entry(String name, @Nullable Object value) {
         Entry(Member member) {
@@ -35,6 +40,10 @@ final class UnknownMembers {
 
     private final Multiset<String> functions = HashMultiset.create();
     private final Multiset<Flag> flags = HashMultiset.create();
+
+    /** The first different texts without spaces that each member has. */
+    private final SetMultimap<String, String> tokens = HashMultimap.create();
+
     private final Set<String> namesWithSuccessWord = new HashSet<>();
     private final Set<String> namesWithRole = new HashSet<>();
     private final Set<String> namesOutsideCas = new HashSet<>();
@@ -81,6 +90,8 @@ final class UnknownMembers {
                 namesWithSuccessWord.add(entry.name);
             } else if (word != null && ROLE.matcher(word).matches()) {
                 namesWithRole.add(entry.name);
+            } else if (word != null && !word.contains(" ") && !holdsIdentifiers(entry.name)) {
+                tokens.put(entry.name, word);
             }
             if (!response.isCas()) {
                 namesOutsideCas.add(entry.name);
@@ -104,8 +115,15 @@ final class UnknownMembers {
         }
     }
 
+    private boolean holdsIdentifiers(String name) {
+        return tokens.get(name).size() >= IDENTIFIERS_MIN;
+    }
+
     private boolean couldBeOutcome(RecordedResponse response, Member member) {
         Entry entry = new Entry(member);
+        if (entry.value instanceof String text && !text.contains(" ") && holdsIdentifiers(entry.name)) {
+            return OutcomeSignal.ofStatus(text) == OutcomeSignal.INDETERMINATE;
+        }
         if (OutcomeSignal.resemblesFailure(entry.name, entry.value)) {
             return !(hasSuccessfulRead && inAllRecords.contains(entry));
         }

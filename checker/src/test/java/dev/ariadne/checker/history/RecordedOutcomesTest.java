@@ -243,6 +243,23 @@ class RecordedOutcomesTest {
     }
 
     @Test
+    void random_token_may_contain_a_failure_word_by_chance() {
+        StringBuilder records = new StringBuilder();
+        for (int i = 0; i < 100; i++) {
+            String token = i == 99 ? "TeoFxm" : "t" + i;
+            records.append("{\"op\":\"put\",\"value\":1,\"call\":1,\"return\":2,\"nonce\":\"%s\"}".formatted(token));
+        }
+        assertThat(JepsenReader.parse("in", records.toString(), false).operations()).allMatch(Operation::ok);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+02:00", "+0200", "+02:00[Europe/Athens]"})
+    void time_may_have_the_zone_formats_of_python_and_java(String zone) {
+        String record = "{\"op\":\"put\",\"value\":1,\"start\":\"1970-01-01T02:00:01%s\"}".formatted(zone);
+        assertThat(JepsenReader.parse("in", record, false).operations().get(0).invoked().nanos()).isEqualTo(1_000_000_000L);
+    }
+
+    @Test
     void state_is_a_status_if_it_also_states_successes() {
         assertThat(staleRead("\"state\":\"ok\"", "\"state\":\"unknown\"").operations())
                 .extracting(Operation::outcome)
