@@ -86,7 +86,7 @@ public enum OutcomeSignal {
     /** An address or a random token, which may contain any word by chance. */
     private static final Pattern IDENTIFIER = Pattern.compile("(?=.*[\\d/])\\S*");
 
-    private static final Pattern HTTP_STATUS = Pattern.compile("([1-5]\\d\\d)\\D*");
+    private static final Pattern HTTP_STATUS = Pattern.compile("([1-5]\\d\\d)(\\.0|[\\s:_-]\\D*)?");
 
     /** Returns whether a member with this name can contradict the type {@code ok} of an event. */
     public static boolean canContradictSuccess(String field) {
@@ -157,7 +157,8 @@ public enum OutcomeSignal {
 
     /** Returns a flag that is written as a number or a word as a boolean, and any other value unchanged. */
     static @Nullable Object asFlag(@Nullable Object value) {
-        return isTrue(value) ? Boolean.TRUE : is(FALSE_WORD, word(value)) ? Boolean.FALSE : value;
+        boolean isFlag = isTrue(value) || is(FALSE_WORD, word(value));
+        return isFlag ? (Object) isTrue(value) : value;
     }
 
     private static boolean isTrue(@Nullable Object value) {
@@ -168,7 +169,7 @@ public enum OutcomeSignal {
     /** Returns the signal of a status word, a boolean or an HTTP status. */
     static OutcomeSignal ofStatus(@Nullable Object value) {
         String word = word(value);
-        var http = HTTP_STATUS.matcher(word);
+        var http = HTTP_STATUS.matcher(String.valueOf(value).strip());
         if (value instanceof Map || value instanceof List) {
             return UNCLEAR;
         } else if (http.matches()) {
@@ -249,7 +250,8 @@ public enum OutcomeSignal {
 
     private static String word(@Nullable Object value) {
         String name = RawEvent.name(value);
-        String text = name == null ? String.valueOf(value) : ENUM_TYPE.matcher(name).replaceFirst("");
+        String text =
+                name == null ? String.valueOf(value) : ENUM_TYPE.matcher(name).replaceFirst("");
         return PUNCTUATION.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
     }
 

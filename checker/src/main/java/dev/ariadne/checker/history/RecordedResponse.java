@@ -214,11 +214,10 @@ final class RecordedResponse {
 
     /** Returns whether an unknown object, such as the body of a response, reports an error at any depth. */
     private static boolean hasError(Map<?, ?> parts) {
-        return parts.entrySet().stream()
-                .anyMatch(part -> switch (OutcomeSignal.of(part.getKey(), part.getValue())) {
-                    case ERROR, INDETERMINATE, FAILURE, NOT_OK -> true;
-                    default -> part.getValue() instanceof Map<?, ?> inner && hasError(inner);
-                });
+        return parts.entrySet().stream().anyMatch(part -> switch (OutcomeSignal.of(part.getKey(), part.getValue())) {
+            case ERROR, INDETERMINATE, FAILURE, NOT_OK -> true;
+            default -> part.getValue() instanceof Map<?, ?> inner && hasError(inner);
+        });
     }
 
     /** Returns the signal of an output that is a status, such as {@code "result": "timeout"}, and NONE for data. */

@@ -31,7 +31,9 @@ final class Timestamps {
     /** Like {@link #of(Object)}, and multiplies a number by the {@link #commonScale} of its file. */
     static @Nullable Long of(@Nullable Object time, double scale) {
         boolean isScaled = time instanceof Double || (time instanceof Long && scale != 1);
-        return isScaled && time instanceof Number number ? Long.valueOf(Math.round(number.doubleValue() * scale)) : of(time);
+        return isScaled && time instanceof Number number
+                ? Long.valueOf(Math.round(number.doubleValue() * scale))
+                : of(time);
     }
 
     /**
@@ -71,7 +73,8 @@ final class Timestamps {
             boolean zoned = text.endsWith("Z") || text.matches(".*T.*[+-].*");
             return nanos(
                     zoned
-                            ? ZonedDateTime.parse(text.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2")).toInstant()
+                            ? ZonedDateTime.parse(text.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
+                                    .toInstant()
                             : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC));
         } catch (DateTimeException noDate) {
             return null;

@@ -122,7 +122,7 @@ final class UnknownMembers {
     private boolean couldBeOutcome(RecordedResponse response, Member member) {
         Entry entry = new Entry(member);
         if (entry.value instanceof String text && !text.contains(" ") && holdsIdentifiers(entry.name)) {
-            return OutcomeSignal.ofStatus(text) == OutcomeSignal.INDETERMINATE;
+            return false;
         }
         if (OutcomeSignal.resemblesFailure(entry.name, entry.value)) {
             return !(hasSuccessfulRead && inAllRecords.contains(entry));

@@ -224,7 +224,10 @@ public final class Durability {
     }
 
     private static void failIfAny(
-            Recorder history, List<Write> lost, List<Write> writes, @Nullable Map<@Nullable Object, @Nullable Object> state) {
+            Recorder history,
+            List<Write> lost,
+            List<Write> writes,
+            @Nullable Map<@Nullable Object, @Nullable Object> state) {
         if (lost.isEmpty()) {
             return;
         }

@@ -54,6 +54,7 @@ class RecordedOutcomesTest {
         put    | "failed":false,"unknown":false,"timeout":false    | OK
         put    | "timeout":5000,"errorCount":2,"state":"leader"    | OK
         put    | "status":0,"ok":true                              | OK
+        put    | "result":"503cafe"                                | OK
         put    | "result":17                                       | OK
         put    | "output":{"ok":false,"exists":false,"unknown":false} | OK
         put    | "output":{"ok":false,"exists":false,"unknown":true}  | UNKNOWN
@@ -249,14 +250,20 @@ class RecordedOutcomesTest {
             String token = i == 99 ? "TeoFxm" : "t" + i;
             records.append("{\"op\":\"put\",\"value\":1,\"call\":1,\"return\":2,\"nonce\":\"%s\"}".formatted(token));
         }
-        assertThat(JepsenReader.parse("in", records.toString(), false).operations()).allMatch(Operation::ok);
+        assertThat(JepsenReader.parse("in", records.toString(), false).operations())
+                .allMatch(Operation::ok);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"+02:00", "+0200", "+02:00[Europe/Athens]"})
     void time_may_have_the_zone_formats_of_python_and_java(String zone) {
         String record = "{\"op\":\"put\",\"value\":1,\"start\":\"1970-01-01T02:00:01%s\"}".formatted(zone);
-        assertThat(JepsenReader.parse("in", record, false).operations().get(0).invoked().nanos()).isEqualTo(1_000_000_000L);
+        assertThat(JepsenReader.parse("in", record, false)
+                        .operations()
+                        .get(0)
+                        .invoked()
+                        .nanos())
+                .isEqualTo(1_000_000_000L);
     }
 
     @Test
@@ -286,7 +293,8 @@ class RecordedOutcomesTest {
 
     @ParameterizedTest
     @CsvSource({"0.5, 1.5, 2, 2.5", "1.7e15, 1.71e15, 1.72e15, 1.73e15", "8.0e9, 8.5e9, 9.5e9, 9.6e9"})
-    void fractional_times_keep_their_order(String call, String end, String laterCall, String laterEnd) throws IOException {
+    void fractional_times_keep_their_order(String call, String end, String laterCall, String laterEnd)
+            throws IOException {
         String records = """
                 {"op":"put","value":1,"call":%s,"return":%s}
                 {"op":"get","value":1,"call":%s,"return":%s}
@@ -298,7 +306,8 @@ class RecordedOutcomesTest {
         for (String text : List.of(records, events)) {
             Path file = Files.writeString(directory.resolve("history"), text.formatted(call, end, laterCall, laterEnd));
             assertThat(JepsenReader.record(file, false, true).history().operations())
-                    .extracting(operation -> operation.function() + " " + operation.invoked().event())
+                    .extracting(operation ->
+                            operation.function() + " " + operation.invoked().event())
                     .containsExactly("put 0", "get 2");
         }
     }

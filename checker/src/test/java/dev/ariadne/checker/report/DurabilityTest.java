@@ -35,7 +35,7 @@ class DurabilityTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("Acknowledged writes were lost: 1 of 2, starting with \"c\".\n"
                         + "  \"c\", acknowledged to client 0 at 3.865 s\n"
- + "3 operations: 2 succeeded, 0 failed, 1 indeterminate");
+                        + "3 operations: 2 succeeded, 0 failed, 1 indeterminate");
     }
 
     @Test
