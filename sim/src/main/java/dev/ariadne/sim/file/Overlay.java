@@ -30,6 +30,7 @@ final class Overlay {
     private final Map<String, Long> inodes = new TreeMap<>();
 
     private @Nullable ProjectFolder project;
+    private @Nullable UsedFiles used;
 
     Overlay(SimFiles files, SimDisk disk, SystemFiles system, Predicate<Path> readableOutside) {
         this.files = files;
@@ -40,6 +41,10 @@ final class Overlay {
 
     void setProject(@Nullable ProjectFolder folder) {
         project = folder;
+    }
+
+    void recordTo(@Nullable UsedFiles receiver) {
+        used = receiver;
     }
 
     /** Returns whether a path refers to a real file, which the program may read but not write. */
@@ -64,7 +69,11 @@ final class Overlay {
 
     private boolean isReadableOutside(Path path) throws IOException {
         if (!MachinePaths.DIFFER_FROM_HOST) {
-            return readableOutside.test(path);
+            boolean isReadable = readableOutside.test(path);
+            if (used != null) {
+                used.addAccess(path, isReadable);
+            }
+            return isReadable;
         }
         return MachinePaths.hasDrive(path)
                 && files.services.outside(() -> readableOutside.test(MachinePaths.onHost(path)));
@@ -160,6 +169,9 @@ final class Overlay {
     /** Returns the names in a directory that is not on the disk, together with those that the program has created in it. */
     List<String> list(String path, ExternalFile external) throws IOException {
         Set<String> names = new TreeSet<>(external.list());
+        if (used != null && external instanceof RealFile real) {
+            used.addListing(real.path());
+        }
         if (project != null && project.contains(files.absolute(path))) {
             names.removeIf(name -> !isOutside(path + "/" + name));
         }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The real files that machines may read: the JDK, the JVM's class path, and programs that were added later. */
@@ -68,6 +69,26 @@ public final class ClassPath {
                         .find())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the {@linkplain #visibleEntries class path} of a loader, followed by the files that its manifests name. */
+    public static List<Path> withReferences(ClassLoader loader) {
+        return Manifests.withReferences(visibleEntries(loader));
+    }
+
+    /** Returns whether a loader finds classes only in the JDK and on its {@linkplain #visibleEntries class path}. */
+    public static boolean describes(@Nullable ClassLoader loader) {
+        if (loader == null
+                || loader == APPLICATION
+                || loader == ClassLoader.getPlatformClassLoader()
+                || loader instanceof ProgramParent) {
+            return true;
+        }
+        // Any other subclass could generate or change classes.
+        return loader instanceof URLClassLoader urls
+                && (loader.getClass() == URLClassLoader.class || loader.getParent() instanceof ProgramParent)
+                && Stream.of(urls.getURLs()).allMatch(url -> url.getProtocol().equals("file"))
+                && describes(loader.getParent());
     }
 
     /** Replaces the real locations in a line of output with names that are the same on every computer and under every build tool. */

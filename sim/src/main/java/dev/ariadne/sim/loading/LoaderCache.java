@@ -57,7 +57,7 @@ public final class LoaderCache {
     }
 
     /** Returns a hash of the contents of a file or directory. */
-    static synchronized long checksum(Path entry) {
+    public static synchronized long checksum(Path entry) {
         if (!Files.exists(entry)) {
             return 0;
         }

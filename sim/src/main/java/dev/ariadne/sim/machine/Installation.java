@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name in plans and reports
  * @param files selects the real files that the program may read in addition to its class path
+ * @param declaredFiles the files and directories that were passed to {@link JavaProgram#withFiles}
  * @param jar the executable jar, or null if the program is started by the name of its main class
  */
 record Installation(
@@ -36,6 +38,7 @@ record Installation(
         String mainClass,
         ClassLoader loader,
         Predicate<Path> files,
+        List<Path> declaredFiles,
         @Nullable Path jar) {
     static final Predicate<Path> NO_FILES = path -> false;
 
@@ -64,13 +67,15 @@ record Installation(
                 main.strip().replace('/', '.'),
                 LoaderCache.loader(List.of(jar), ModuleAccess.of(attributes)),
                 filesNextTo(jar),
+                List.of(),
                 jar);
     }
 
     static Installation ofClassPath(String mainClass, List<Path> entries) {
         checkArgument(!entries.isEmpty(), "The class path of %s is empty. Name a jar or a directory.", mainClass);
         List<Path> real = entries.stream().map(Installation::existing).toList();
-        return new Installation(mainClass, mainClass, LoaderCache.loader(real, ModuleAccess.NONE), NO_FILES, null);
+        return new Installation(
+                mainClass, mainClass, LoaderCache.loader(real, ModuleAccess.NONE), NO_FILES, List.of(), null);
     }
 
     private static Path existing(Path file) {
@@ -83,9 +88,14 @@ record Installation(
     }
 
     /** Launchers read libraries from their jar's directory. A top-level directory such as /tmp belongs to the simulated disk instead. */
-    private static Predicate<Path> filesNextTo(Path jar) {
+    static @Nullable Path readableFolderOf(Path jar) {
         Path folder = jar.getParent();
-        if (folder == null || folder.getNameCount() < 2) {
+        return folder == null || folder.getNameCount() < 2 ? null : folder;
+    }
+
+    private static Predicate<Path> filesNextTo(Path jar) {
+        Path folder = readableFolderOf(jar);
+        if (folder == null) {
             return NO_FILES;
         }
         try (Stream<Path> listing = Files.list(folder)) {
@@ -99,19 +109,27 @@ record Installation(
 
     Installation withFiles(List<Path> paths) {
         Set<Path> present = new HashSet<>();
+        List<Path> declared = new ArrayList<>(declaredFiles);
         for (Path given : paths) {
             Path real = existing(given);
             checkArgument(real.getParent() != null, "%s is the root directory. Name the program's own files.", given);
             try (Stream<Path> walk = Files.walk(real, FileVisitOption.FOLLOW_LINKS)) {
                 // The class path has real paths, whereas the program's arguments may lead through a symbolic link.
                 Path absolute = given.toAbsolutePath().normalize();
+                Collections.addAll(declared, real, absolute);
                 walk.forEach(file -> Collections.addAll(present, file, absolute.resolve(real.relativize(file))));
             } catch (IOException | UncheckedIOException e) {
                 throw new IllegalArgumentException(
                         "Cannot list the files in " + given + " (" + e + "). Name only readable directories.", e);
             }
         }
-        return new Installation(name, mainClass, loader, files.or(present::contains), jar);
+        return new Installation(
+                name,
+                mainClass,
+                loader,
+                files.or(present::contains),
+                declared.stream().distinct().toList(),
+                jar);
     }
 
     /** Returns the loader of a class, or null if the test's own loader delegates to that loader. */
@@ -137,6 +155,6 @@ record Installation(
                 main.getResource(mainClass.replace('.', '/') + ".class") != null,
                 "%s is a test class, so withoutTestClasses() removes it. Move it to the main sources.",
                 mainClass);
-        return new Installation(name, mainClass, main, files, jar);
+        return new Installation(name, mainClass, main, files, declaredFiles, jar);
     }
 }

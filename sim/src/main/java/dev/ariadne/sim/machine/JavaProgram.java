@@ -68,8 +68,8 @@ public final class JavaProgram {
 
     /** Returns a program whose classes come from a loader. Pass the same loader in all runs, because its classes are cached. */
     public static JavaProgram of(String mainClass, ClassLoader loader) {
-        return foundBy(
-                () -> new Installation(mainClass, mainClass, TestClasses.origin(loader), Installation.NO_FILES, null));
+        return foundBy(() -> new Installation(
+                mainClass, mainClass, TestClasses.origin(loader), Installation.NO_FILES, List.of(), null));
     }
 
     /** Removes the directories of test classes and the well-known test libraries from the class path. Both are recognized by their names. */

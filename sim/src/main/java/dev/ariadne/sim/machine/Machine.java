@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.file.UsedFiles;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.socket.Routing;
@@ -58,6 +59,10 @@ public final class Machine {
 
     /** The first failure of a process of this machine that has not ended the run yet. */
     private @Nullable MachineFailure unreported;
+
+    /** Null unless the machine runs a {@link Launch}. */
+    @Nullable
+    UsedFiles usedFiles;
 
     Machine(Machines machines, int id, String name) {
         this.machines = machines;

@@ -3,6 +3,7 @@ package dev.ariadne.sim.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -51,6 +52,25 @@ class DiskCacheTest {
     private List<Path> entries() throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith("-0")).sorted().toList();
+        }
+    }
+
+    @Test
+    void replacement_does_not_change_the_file_that_another_jvm_is_reading() throws Exception {
+        DiskCache cache = open();
+        write(cache, 1, "old");
+        Path file = entries().get(0);
+        byte[] old = Files.readAllBytes(file);
+        EntryWriter entry = new EntryWriter();
+        entry.string("new");
+
+        try (InputStream reader = Files.newInputStream(file)) {
+            cache.replace(1, 0, entry);
+            assertThat(reader.readAllBytes()).isEqualTo(old);
+        }
+        assertThat(read(cache, 1)).isEqualTo("new");
+        try (Stream<Path> files = Files.list(Objects.requireNonNull(file.getParent()))) {
+            assertThat(files).containsExactly(file);
         }
     }
 

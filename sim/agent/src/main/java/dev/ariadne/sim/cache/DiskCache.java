@@ -69,6 +69,19 @@ public final class DiskCache {
 
     /** Stores an entry, unless the cache is full. */
     public void write(long key, int place, EntryWriter entry) {
+        write(key, entry, file(key, place));
+    }
+
+    /** Like {@link #write}, but other JVMs can read the previous entry until the new one is complete. This suits entries that are costly to compute. */
+    public void replace(long key, int place, EntryWriter entry) {
+        File file = file(key, place);
+        File temporary = new File(file + "." + ProcessHandle.current().pid() + "-" + System.nanoTime());
+        if (!write(key, entry, temporary) || !temporary.renameTo(file)) {
+            temporary.delete();
+        }
+    }
+
+    private boolean write(long key, EntryWriter entry, File file) {
         byte[] content = entry.toBytes();
         byte[] bytes = Arrays.copyOf(content, content.length + Long.BYTES);
         long checksum = checksum(key, content, content.length);
@@ -78,13 +91,15 @@ public final class DiskCache {
         try {
             // Only the innermost folder is created again, because the permissions of the others have been checked.
             if ((folder.isDirectory() || folder.mkdir() || folder.isDirectory()) && usage.reserve(bytes.length)) {
-                try (FileOutputStream out = new FileOutputStream(file(key, place))) {
+                try (FileOutputStream out = new FileOutputStream(file)) {
                     out.write(bytes);
                 }
+                return true;
             }
         } catch (IOException e) {
             // The disk is full, or the user has deleted the cache. A later JVM computes the entry again.
         }
+        return false;
     }
 
     /** Loads the classes that reading and writing need, even if the cache is empty or full. Returns a reader for the given entry. */

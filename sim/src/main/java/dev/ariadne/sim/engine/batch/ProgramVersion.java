@@ -1,7 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Maps;
-import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.agent.SharedClasses;
@@ -12,26 +11,20 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.search.SweepProgress;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.loading.Checksums;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
 /**
  * Declares to a {@link SweepProgress} everything on which a test's results depend. The checksums ignore the locations and times of files, so a fresh
@@ -102,12 +95,15 @@ final class ProgramVersion {
     private String checksumOf(Path entry) {
         Hasher hasher = Hashing.murmur3_128().newHasher();
         try {
-            if (Files.isDirectory(entry)) {
-                addFolder(entry, hasher);
-            } else if (Files.exists(entry)) {
-                addFile(entry, hasher);
+            List<Path> files = Checksums.filesOf(entry).stream()
+                    .filter(file -> !file.toString().endsWith(ProgressFile.SUFFIX))
+                    .filter(file -> !(output.startsWith(entry) && file.startsWith(output)))
+                    .toList();
+            hasher.putUnencodedChars(Checksums.of(entry, files));
+            for (Path file : files) {
+                addSettings(file, entry.relativize(file).toString(), hasher);
             }
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             System.err.println("warning: cannot read " + entry + ", so the results of earlier jobs do not count: " + e);
             hasher.putLong(System.nanoTime());
         }
@@ -115,34 +111,10 @@ final class ProgramVersion {
     }
 
     /** A setting counts if a class names it. Most other settings differ from job to job. */
-    private void addFolder(Path folder, Hasher hasher) throws IOException {
-        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                String name = folder.relativize(file).toString();
-                if (name.endsWith(ProgressFile.SUFFIX) || (output.startsWith(folder) && file.startsWith(output))) {
-                    continue;
-                }
-                hasher.putUnencodedChars(name);
-                Files.copy(file, Funnels.asOutputStream(hasher));
-                if (name.endsWith(".class") && !SharedClasses.contains(name)) {
-                    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-                    hasher.putUnencodedChars(
-                            Maps.filterKeys(settings, text::contains).toString());
-                }
-            }
-        }
-    }
-
-    private static void addFile(Path file, Hasher hasher) throws IOException {
-        try (ZipFile jar = new ZipFile(file.toFile())) {
-            jar.stream()
-                    .filter(entry -> !entry.getName()
-                            .startsWith("META-INF/maven/")) // these files can contain the time of the build
-                    .sorted(Comparator.comparing(ZipEntry::getName))
-                    .forEachOrdered(
-                            entry -> hasher.putUnencodedChars(entry.getName()).putLong(entry.getCrc()));
-        } catch (ZipException notAJar) {
-            Files.copy(file, Funnels.asOutputStream(hasher));
+    private void addSettings(Path file, String name, Hasher hasher) throws IOException {
+        if (name.endsWith(".class") && !SharedClasses.contains(name)) {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            hasher.putUnencodedChars(Maps.filterKeys(settings, text::contains).toString());
         }
     }
 }

@@ -90,7 +90,7 @@ final class ImageCache {
         try {
             byte[] encoded = encode(prepared.images, store);
             if (target != null) {
-                target.write(key.getAsLong(), INDEX_PLACE, index(prepared.accesses, encoded));
+                target.replace(key.getAsLong(), INDEX_PLACE, index(prepared.accesses, encoded));
             }
             return new Prepared(decode(encoded, store), prepared.accesses);
         } catch (IOException e) {
@@ -152,7 +152,7 @@ final class ImageCache {
             if (files != null && files.read(id, SEGMENT_PLACE) == null) {
                 EntryWriter entry = new EntryWriter();
                 entry.bytes(segment);
-                files.write(id, SEGMENT_PLACE, entry);
+                files.replace(id, SEGMENT_PLACE, entry);
             }
             return id;
         }

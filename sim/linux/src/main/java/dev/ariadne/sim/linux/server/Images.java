@@ -43,7 +43,7 @@ public final class Images {
      * Returns the data directory of each server that a recipe returns, after a graceful stop. It fails the given run if the recipe fails.
      *
      * @param key identifies the recipe and all of its inputs, except the installed files that its programs access. Other JVMs reuse the result
-     *     only if the key consists of lists, strings, booleans, paths, {@link FileAccess}es and classes. A class stands for all code in its jar
+     *     only if the key consists of lists, strings, booleans, paths, {@link FileAccess}es, migrations and classes. A class stands for all code in its jar
      *     or folder, so the key must name a class from each module of the recipe.
      */
     public static List<DiskImage> of(Sim user, List<?> key, Function<Sim, List<Machine>> recipe) {
@@ -55,7 +55,7 @@ public final class Images {
         if (result == null) {
             OptionalLong cacheKey = RecipeKey.of(key);
             Prepared cached = cache.read(cacheKey);
-            result = cached != null ? cached : prepare(cacheKey, recipe);
+            result = cached != null ? cached : prepare(key, cacheKey, recipe);
             prepared.put(key, result);
         }
         if (result instanceof Prepared data) {
@@ -65,7 +65,7 @@ public final class Images {
         throw user.fail(result.toString());
     }
 
-    private Object prepare(OptionalLong cacheKey, Function<Sim, List<Machine>> recipe) {
+    private Object prepare(List<?> key, OptionalLong cacheKey, Function<Sim, List<Machine>> recipe) {
         List<DiskImage> images = new ArrayList<>();
         Simulation simulation = sim -> {
             List<Machine> servers = recipe.apply(sim);
@@ -84,9 +84,14 @@ public final class Images {
         Trace trace = new Trace();
         try (AccessRecorder recorder = AccessRecorder.start(trace)) {
             var violation = Sim.play(simulation, 0, Budget.USUAL, trace).violation();
-            return violation == null
-                    ? cache.write(cacheKey, new Prepared(images, recorder.accesses()))
-                    : FAILURE + violation.detail().replace(FAILURE, ""); // a recipe may use other images
+            if (violation != null) {
+                return FAILURE + violation.detail().replace(FAILURE, ""); // a recipe may use other images
+            }
+            // A migration can take minutes. If a build has replaced its program meanwhile, the result belongs to
+            // neither version.
+            boolean isUnchanged = RecipeKey.of(key).equals(cacheKey);
+            return cache.write(
+                    isUnchanged ? cacheKey : OptionalLong.empty(), new Prepared(images, recorder.accesses()));
         }
     }
 

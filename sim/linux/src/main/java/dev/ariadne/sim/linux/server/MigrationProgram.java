@@ -1,13 +1,19 @@
 package dev.ariadne.sim.linux.server;
 
+import dev.ariadne.sim.file.UsedFiles;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.linux.file.AccessRecorder;
+import dev.ariadne.sim.linux.file.FileAccess;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Launch;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestClasses;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** A program that creates the schema of a database. */
@@ -29,7 +35,7 @@ public record MigrationProgram(ClassLoader classes, Launch launch) {
     public void run(Sim sim) {
         sim.awaitReady();
         Machine program = Simulator.of(sim).machine("migration", classes);
-        launch.startOn(program);
+        UsedFiles used = launch.startOn(program);
         Simulator.of(sim).runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
         if (program.exitStatus().orElse(-1) != 0) {
             String outcome = program.isUp()
@@ -46,5 +52,20 @@ public record MigrationProgram(ClassLoader classes, Launch launch) {
                             .map(line -> "\n  " + line)
                             .collect(Collectors.joining()));
         }
+        recordAccesses(used, AccessRecorder.of(sim.world().trace()));
+    }
+
+    /** Makes the saved result depend on the files that the program has used, unless its key already covers them. */
+    private void recordAccesses(UsedFiles used, Consumer<FileAccess> recorder) {
+        List<Path> covered = launch.files();
+        for (Path path : used.accessed()) {
+            if (covered.stream().noneMatch(path::startsWith)) {
+                recorder.accept(new FileAccess(FileAccess.Kind.LOOKUP, path));
+                if (Files.isRegularFile(path)) {
+                    recorder.accept(new FileAccess(FileAccess.Kind.READ, path));
+                }
+            }
+        }
+        used.listed().forEach(directory -> recorder.accept(new FileAccess(FileAccess.Kind.READ, directory)));
     }
 }

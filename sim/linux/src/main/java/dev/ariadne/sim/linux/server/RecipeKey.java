@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -58,6 +59,9 @@ final class RecipeKey {
             out.string("file " + access.fingerprint());
         } else if (input instanceof Class<?> type) {
             out.string("code " + codeOf(type) + " " + type.getName());
+        } else if (input instanceof MigrationProgram program) {
+            Optional<?> key = program.launch().key();
+            return key.isPresent() && add(List.of(key.get(), System.getProperty("java.home")), out);
         } else {
             return false;
         }

@@ -34,7 +34,8 @@ public final class Schema {
 
     /**
      * Returns a schema that a program creates, for example with Flyway or Liquibase. The program runs on a machine in a simulation of its own,
-     * where the database is {@code jdbc:mysql://db/app}. It must exit with status 0.
+     * where the database is {@code jdbc:mysql://db/app}. It must exit with status 0. Later JVMs reuse the result until the program, its
+     * files, its settings or the server change.
      */
     public static Schema migration(Class<?> mainClass, String... arguments) {
         return new Schema(List.of(), List.of(MigrationProgram.of(mainClass, arguments)));

@@ -24,7 +24,7 @@ record DataDirectories(Installation installation, Initdb initdb) {
         if (recipe instanceof Recipe.Migration migration) {
             step = after(
                     step,
-                    migration,
+                    migration.program(),
                     applied,
                     (sim, server) -> migration.program().run(sim));
         } else if (recipe instanceof Recipe.Scripts scripts && !scripts.texts().isEmpty()) {
