@@ -3,12 +3,12 @@ package dev.ariadne.sim.check;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** The failure of a {@link GenericCheck}, or a client that hangs in a task. Its stack is the evidence: that of the program's exception, or of the thread that is stuck. */
+/** The failure of a {@link GenericCheck}, or a client that hangs in a task. Its stack is that of the program's exception, or of the thread that is stuck. */
 @Internal
 public final class Alarm extends AssertionError {
     private static final long serialVersionUID = 1;
 
-    /** Separates this alarm from the others of its check and line, or is empty. */
+    /** Replaces the {@link Wording} of this alarm, or is empty. */
     String identity = "";
 
     public Alarm(String detail, StackTraceElement[] stack, @Nullable Throwable cause) {
@@ -16,7 +16,7 @@ public final class Alarm extends AssertionError {
         setStackTrace(stack);
     }
 
-    /** Returns whether the evidence of this alarm is known to contain no value. */
+    /** Returns whether the wording of this alarm is known to contain no value. */
     public boolean isIdentified() {
         return !identity.isEmpty();
     }

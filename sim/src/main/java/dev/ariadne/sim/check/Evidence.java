@@ -1,154 +1,104 @@
 package dev.ariadne.sim.check;
 
-import com.google.common.base.Ascii;
-import com.google.common.base.Strings;
-import dev.ariadne.sim.agent.bytecode.MethodLines;
-import java.io.IOException;
-import java.util.ArrayList;
+import com.google.common.collect.ImmutableList;
+import dev.ariadne.sim.agent.install.Agent;
+import dev.ariadne.sim.hook.Attachments;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
- * Extracts the part of a failure that stays the same between the runs with one bug: the wording of its message, and the type and the method of its
- * root cause. If a word could be either a value or wording, it counts as wording, because an accepted bug must not cover another one.
+ * The facts that separate a failure from the other bugs that fail the same check. A fact must be equal in all runs with one bug, so it is never a
+ * count, a time or the ID of an operation.
+ *
+ * <p>Ariadne's own checks {@linkplain #attachTo attach} their evidence to their exceptions. The evidence of a user's assertion comes from its {@link
+ * ComparedValues}. Any other failure has only its {@link Wording}.
  */
 @Internal
-public final class Evidence {
-    /** One outage appears as a reset, a timeout or the end of a stream, depending on its timing. */
-    private static final String IO_ERROR = "I/O error";
+public record Evidence(List<Fact> facts) {
+    public static final Evidence NONE = new Evidence(List.of());
 
-    private static final int CAUSES_MAX = 20;
-    private static final int LINE_LENGTH_MAX = 2_000;
-    private static final int WORDS_MAX = 30;
+    /** The names of the constants are part of the IDs of findings. */
+    public enum Kind {
+        /** A request as the test declares it, with its placeholders. */
+        REQUEST,
+        STATUS,
+        /** The part of a response that is wrong, such as a JSON pointer. */
+        PART,
+        /** The time of a final check, such as after a power loss. */
+        PHASE,
+        TABLE,
+        /** A column of a table, or a field of an object. */
+        COLUMN,
+        DIRECTION,
+        /** A wrong value that names a state, such as {@code refunded}. */
+        STATE,
+        /** A leaked file or the peer of a leaked socket, without the numbers in its name. */
+        RESOURCE
+    }
 
-    /** AssertJ indents the lines with values, and continues its sentence on the other lines. */
-    private static final Pattern CONTINUATION = Pattern.compile(" ?(Expect|Found|[a-z]).*");
+    public record Fact(Kind kind, String value) {}
 
-    private static final Pattern DESCRIPTION = Pattern.compile("^\\[(.*?)]( |$)");
-    private static final Pattern NUMBERS =
-            Pattern.compile("expected: ?<?(-?\\d{1,18})L?>?\\s+but was: ?<?(-?\\d{1,18})L?>?(?!\\S)");
-    private static final Pattern EXPECTED =
-            Pattern.compile("expected:.*?but was: ?(?:[\"<]?\\p{Ll}{1,3}[\">]?$|\"(\\p{L}*)\")?");
-    private static final Pattern COLLECTION = Pattern.compile("[\\[{]([^\\[\\]{},]*+)[^\\[\\]{}]*+(?:[\\]}]|$)");
-    private static final Pattern QUOTED_VALUE = Pattern.compile("([\"'])(?![A-Z_]+\\1)[^\"'\\s]*\\1");
+    public Evidence {
+        facts = ImmutableList.copyOf(facts);
+    }
 
-    /** Matches a plain or hyphenated word, a constant or a class name, but not a value such as {@code en_GB} or {@code a/b}. */
-    private static final Pattern WORD = Pattern.compile(
-            "(?<!\\S)[\"'(<]*+(?:[a-z]++\\.){0,9}(\\p{L}{2,}(?:['-]\\p{Ll}+)?|[A-Z_]{2,})\\p{Punct}*(?!\\S)");
+    public static Evidence of(Kind kind, Object value) {
+        return new Evidence(List.of(new Fact(kind, value.toString())));
+    }
 
-    /** Such a class throws on behalf of its caller. */
-    private static final Pattern VALIDATOR =
-            Pattern.compile(".*\\.(Preconditions|Verify|Validate|Asserts?|Args|Intrinsics)");
+    public static Evidence of(Direction direction) {
+        return of(Kind.DIRECTION, direction);
+    }
 
-    private Evidence() {}
+    /** Combines several pieces of evidence, regardless of their order and of repetitions. */
+    public static Evidence ofAll(List<Evidence> pieces) {
+        return pieces.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Evidence::text))
+                .reduce(NONE, Evidence::and);
+    }
 
-    public static String of(Throwable failure) {
-        if (failure instanceof Alarm alarm && alarm.isIdentified()) {
-            return alarm.identity;
-        } else if (failure instanceof Alarm) {
-            Throwable cause = failure.getCause();
-            if (cause != null) {
-                return of(cause);
-            }
-            return failure.getStackTrace().length == 0 ? ofFirstSentence(String.valueOf(failure.getMessage())) : "";
+    public Evidence and(Kind kind, Object value) {
+        return and(of(kind, value));
+    }
+
+    public Evidence and(Evidence more) {
+        return new Evidence(
+                ImmutableList.<Fact>builder().addAll(facts).addAll(more.facts).build());
+    }
+
+    /** Makes this the evidence of an exception, and of any alarm that has the exception as its cause. The run must have machines. */
+    public <T extends Throwable> T attachTo(T thrown) {
+        Attachments.put(thrown, this);
+        return thrown;
+    }
+
+    /**
+     * Returns the text from which a failure's ID is computed. The evidence of Ariadne's own checks replaces the wording. For a user's exception, the
+     * wording remains, because only its message may say what is wrong.
+     */
+    public static String identify(Throwable failure, String wording) {
+        Optional<Evidence> own = attachedTo(failure);
+        if (own.isPresent()) {
+            return own.get().text();
+        } else if (failure instanceof Alarm alarm && !alarm.isIdentified() && failure.getCause() != null) {
+            return identify(failure.getCause(), wording);
         }
-        Throwable root = rootOf(failure);
-        if (root instanceof AssertionError) {
-            return wordingOf(root);
-        }
-        String ofRoot = isOutage(root)
-                ? IO_ERROR
-                : root.getClass().getSimpleName() + " in " + methodOf(root) + ": " + wordingOf(root);
-        return failure instanceof AssertionError ? wordingOf(failure) + "; " + ofRoot : ofRoot;
+        Throwable root = Wording.rootOf(failure);
+        return wording + attachedTo(root).orElseGet(() -> ComparedValues.evidenceOf(root)).text();
     }
 
-    public static Throwable rootOf(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .reduce(failure, (outer, cause) -> cause);
+    private static Optional<Evidence> attachedTo(Throwable thrown) {
+        return Agent.isInstalled() && Attachments.get(thrown) instanceof Evidence evidence
+                ? Optional.of(evidence)
+                : Optional.empty();
     }
 
-    /** Also has the line numbers, and the failures that JUnit has grouped. It separates the findings within one version of the code. */
-    static String withLines(Throwable failure) {
-        return Stream.concat(
-                        Stream.of(failure), Stream.of(failure.getSuppressed()).filter(AssertionError.class::isInstance))
-                .map(each -> of(each)
-                        + Stream.of(each.getStackTrace())
-                                .filter(Frames::isOfUser)
-                                .limit(each instanceof Alarm ? 1 : 2)
-                                .map(StackTraceElement::getLineNumber)
-                                .toList())
-                .collect(Collectors.joining());
-    }
-
-    private static boolean isOutage(Throwable root) {
-        return root instanceof IOException
-                && !root.getClass().getName().contains("File")
-                && Stream.of(root.getStackTrace()).limit(1).noneMatch(Frames::isOfUser);
-    }
-
-    /** Returns the innermost method outside the JDK, without the numbers that a compiler generates. */
-    public static String methodOf(Throwable thrown) {
-        return Stream.of(thrown.getStackTrace())
-                .filter(frame -> Frames.isOfUser(frame)
-                        && !VALIDATOR.matcher(frame.getClassName()).matches())
-                .findFirst()
-                .map(frame -> MethodLines.withoutNumbers(frame.getClassName() + "." + frame.getMethodName()))
-                .orElse("");
-    }
-
-    /** Suits the simulator's own messages, whose later sentences describe the state of the run. */
-    public static String ofFirstSentence(String message) {
-        return ofMessage(message.split("\\. |\\R", 2)[0]);
-    }
-
-    private static String wordingOf(Throwable thrown) {
-        return ofMessage(Strings.nullToEmpty(thrown.getMessage()));
-    }
-
-    /** Returns the words of a message without its values. A list of sentences contributes its first sentence. */
-    public static String ofMessage(String message) {
-        List<String> lines = new ArrayList<>();
-        for (String line : message.strip().lines().toList()) {
-            if (lines.isEmpty() || CONTINUATION.matcher(line).matches()) {
-                String start = Ascii.truncate(line, LINE_LENGTH_MAX, "");
-                lines.add(withoutCollections(DESCRIPTION.matcher(start).replaceFirst("$1 ")));
-            }
-        }
-        String text = String.join(" ", lines);
-        String wording = QUOTED_VALUE
-                .matcher(EXPECTED.matcher(text).replaceAll("was $1"))
-                .replaceAll("");
-        return WORD.matcher(wording)
-                        .results()
-                        .map(word -> word.group(1))
-                        .distinct()
-                        .limit(WORDS_MAX)
-                        .collect(Collectors.joining(" "))
-                + comparisonIn(text);
-    }
-
-    private static String withoutCollections(String line) {
-        String text = line;
-        for (Matcher found = COLLECTION.matcher(text); found.find(); found = COLLECTION.matcher(text)) {
-            text = found.replaceAll(each -> each.group(1).strip().contains(" ") ? " $1" : "");
-        }
-        return text;
-    }
-
-    /** A count that is too low and one that is too high show different bugs, and so do two HTTP statuses. */
-    private static String comparisonIn(String text) {
-        Matcher numbers = NUMBERS.matcher(text);
-        if (!numbers.find()) {
-            return "";
-        } else if (numbers.group(1).matches("20[0-4]") && numbers.group(2).matches("[45][0-2]\\d")) {
-            return " " + numbers.group(2);
-        }
-        return Long.parseLong(numbers.group(2)) < Long.parseLong(numbers.group(1)) ? " lower" : " higher";
+    /** Users keep the hash of this text in their repositories, so its format must not change. */
+    private String text() {
+        return facts.stream().map(fact -> "\n" + fact.kind + "=" + fact.value).collect(Collectors.joining());
     }
 }

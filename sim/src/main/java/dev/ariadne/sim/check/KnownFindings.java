@@ -44,7 +44,11 @@ public record KnownFindings(Map<String, String> knobs) {
         return !knobs.getOrDefault(knob, REJECTED).equals(REJECTED);
     }
 
-    boolean accepts(String knob) {
+    boolean accepts(PassedFinding finding) {
+        return finding.knob() != null && accepts(finding.knob());
+    }
+
+    private boolean accepts(String knob) {
         return ACCEPTED.equals(knobs.get(knob));
     }
 
@@ -57,15 +61,43 @@ public record KnownFindings(Map<String, String> knobs) {
      * The knobs that make a finding known. Saved plans have them, so their names must not change.
      *
      * @param exact names the finding with its own evidence
+     * @param ofWording names any finding with the same wording. Only the plans of version 0.6.0 have this knob.
      * @param ofPlace names any finding of the same check and line
      */
-    record Knobs(String exact, String ofPlace, boolean hasPlace) {
+    record Knobs(String exact, String ofWording, String ofPlace, boolean hasPlace) {
         static Knobs of(String name, Throwable where, List<StackTraceElement> stack) {
             String line = Frames.firstOutsideJdk(stack)
                     .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
                     .orElse("");
+            StringBuilder evidence = new StringBuilder(" with evidence ");
+            StringBuilder wording = new StringBuilder(" ");
+            for (Throwable each : withGrouped(where)) {
+                String words = Wording.of(each);
+                evidence.append(Evidence.identify(each, words)).append(linesOf(each));
+                wording.append(words).append(linesOf(each));
+            }
             return new Knobs(
-                    knobFor(name + line + " " + Evidence.withLines(where)), knobFor(name + line), !line.isEmpty());
+                    knobFor(name + line + evidence),
+                    knobFor(name + line + wording),
+                    knobFor(name + line),
+                    !line.isEmpty());
+        }
+
+        /** Returns a failure, followed by the failures that JUnit has grouped in it. */
+        private static List<Throwable> withGrouped(Throwable failure) {
+            return Stream.concat(
+                            Stream.of(failure),
+                            Stream.of(failure.getSuppressed()).filter(AssertionError.class::isInstance))
+                    .toList();
+        }
+
+        /** A knob needs to be valid for only one version of the code, so it can use line numbers. */
+        private static List<Integer> linesOf(Throwable failure) {
+            return Stream.of(failure.getStackTrace())
+                    .filter(Frames::isOfUser)
+                    .limit(failure instanceof Alarm ? 1 : 2)
+                    .map(StackTraceElement::getLineNumber)
+                    .toList();
         }
 
         private static String knobFor(String finding) {
@@ -73,7 +105,16 @@ public record KnownFindings(Map<String, String> knobs) {
         }
 
         Optional<String> firstIn(KnownFindings known) {
-            return Stream.of(exact, ofPlace).filter(known::contains).findFirst();
+            return Stream.of(exact, ofWording, ofPlace).filter(known::contains).findFirst();
+        }
+
+        boolean isRejectedIn(KnownFindings known) {
+            return known.rejected().contains(exact) || known.rejected().contains(ofWording);
+        }
+
+        /** Returns the key under which a run keeps a finding that a knob has matched. Different bugs with one wording must stay separate. */
+        String keyFor(String matched) {
+            return matched.equals(ofWording) ? exact : matched;
         }
 
         /** Without a place, the knob for any evidence would cover unrelated findings. */

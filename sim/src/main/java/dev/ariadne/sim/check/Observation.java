@@ -56,6 +56,12 @@ public sealed interface Observation {
         return certain(check, detail, new StackTraceElement[0], null);
     }
 
+    /** Like {@link #certain(GenericCheck, String)}, for a check that knows its evidence. */
+    static OfCheck certain(GenericCheck check, String detail, Evidence evidence) {
+        return new OfCheck(
+                check, evidence.attachTo(new Alarm(detail, new StackTraceElement[0], null)), Certainty.CERTAIN);
+    }
+
     /** @param stack the evidence, without the simulator's frames */
     static OfCheck certain(GenericCheck check, String detail, StackTraceElement[] stack, @Nullable Throwable cause) {
         return new OfCheck(check, new Alarm(detail, stack, cause), Certainty.CERTAIN);

@@ -42,7 +42,7 @@ public final class Verdict {
     /** The first question for each check and evidence. */
     private final Map<String, PassedFinding> questions = new LinkedHashMap<>();
 
-    /** The known findings that have occurred, by their knobs. */
+    /** The known findings that have occurred, by {@link Knobs#keyFor}. */
     private final Map<String, PassedFinding> deferred = new LinkedHashMap<>();
 
     /** The warnings that do not come from a check or that follow the violation, and the failure that such a warning has replaced. */
@@ -276,7 +276,7 @@ public final class Verdict {
     private void addQuestion(OfCheck seen, Moment now) {
         GenericCheck check = seen.check();
         if (isHeard(check, now.policy) && !now.policy.ignores(check.title, seen.detail())) {
-            questions.putIfAbsent(check + Evidence.of(seen.alarm()), passed(Kind.QUESTION, seen, now));
+            questions.putIfAbsent(check + Evidence.identify(seen.alarm(), Wording.of(seen.alarm())), passed(Kind.QUESTION, seen, now));
         }
     }
 
@@ -314,15 +314,15 @@ public final class Verdict {
      */
     private void addFurtherFailure(String name, Alarm alarm, String text, boolean isIndependent, Moment now) {
         String detail = String.valueOf(alarm.getMessage());
-        String knob = Knobs.of(name, alarm, stackOf(alarm)).exact();
-        if (now.policy.known().rejected().contains(knob)) {
+        Knobs knobs = Knobs.of(name, alarm, stackOf(alarm));
+        if (knobs.isRejectedIn(now.policy.known())) {
             Failed earlier = Objects.requireNonNull(failed);
             others.add(new PassedFinding(Kind.FURTHER_FAILURE, true, earlier.violation, earlier.where, null, null));
             replaceFailure(() -> fail(name, detail, alarm, now));
             newFinding = null;
         } else {
             others.add(new PassedFinding(
-                    Kind.FURTHER_FAILURE, isIndependent, now.violation(name, detail), alarm, text, knob));
+                    Kind.FURTHER_FAILURE, isIndependent, now.violation(name, detail), alarm, text, knobs.exact()));
         }
     }
 
@@ -340,7 +340,7 @@ public final class Verdict {
         Optional<String> known = knobs.firstIn(now.policy.known());
         if (known.isPresent()) {
             deferred.putIfAbsent(
-                    known.get(),
+                    knobs.keyFor(known.get()),
                     new PassedFinding(Kind.KNOWN, false, now.violation(name, detail), where, null, known.get()));
         } else if (newFinding == null && failed == null && !now.policy.ignores(name, detail)) {
             newFinding = knobs;
@@ -351,8 +351,8 @@ public final class Verdict {
     /** Makes the first deferred finding the failure, unless the run has another one. */
     private void failWithDeferred(Moment now) {
         boolean hasPassed = failed == null;
-        deferred.forEach((knob, finding) -> {
-            boolean isAccepted = now.policy.known().accepts(knob);
+        deferred.forEach((key, finding) -> {
+            boolean isAccepted = now.policy.known().accepts(finding);
             if (failed != null) {
                 remarks.add("This run also has a failure that is " + (isAccepted ? "accepted" : "reported separately")
                         + (hasPassedAssertion ? ", and that may have caused this one: " : ": ")
@@ -383,8 +383,8 @@ public final class Verdict {
                 fail(STRICT_WARNING, detail, alarm, now);
             }
         }
-        deferred.forEach((knob, finding) -> {
-            if (!knownBefore.contains(knob) && !now.policy.known().accepts(knob)) {
+        deferred.forEach((key, finding) -> {
+            if (!knownBefore.contains(key) && !now.policy.known().accepts(finding)) {
                 fail(STRICT_WARNING, finding.violation().detail(), finding.where(), now);
             }
         });

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Quantities;
@@ -40,11 +42,18 @@ final class Differences {
                         comparison.excess.filter(Row::isWhole), comparison.excess.filter(row -> !row.isWhole()))
                 .filter(excess -> !excess.isEmpty())
                 .map(this::caseOf);
-        return Multimaps.asMap(Multimaps.index(Stream.concat(ofOwners, ofCommon).toList(), this::headline))
-                .values()
-                .stream()
+        List<Case> cases = Stream.concat(ofOwners, ofCommon).toList();
+        ImmutableListMultimap<String, Case> byHeadline = Multimaps.index(cases, this::headline);
+        // The first case of a headline stands for all of them. A case with other evidence may show another bug.
+        Stream<List<Case>> further = Multimaps.asMap(Multimaps.index(cases, this::evidenceOf)).values().stream()
+                .filter(group -> !group.contains(byHeadline.get(headline(group.get(0))).get(0)));
+        return Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
                 .map(this::describe)
                 .toList();
+    }
+
+    private Evidence evidenceOf(Case found) {
+        return Evidence.of(Evidence.Kind.REQUEST, subjectOf(found)).and(found.diff.evidence());
     }
 
     private Case caseOf(Counts excess) {
@@ -92,13 +101,17 @@ final class Differences {
         return specification.settings.requests().get(step).name();
     }
 
-    private String headline(Case found) {
+    private String subjectOf(Case found) {
         List<String> names = Lists.transform(found.steps, this::nameOf);
-        String subject = !found.isRace()
+        return !found.isRace()
                 ? names.get(0) + (names.size() == 1 ? "" : " or a later request")
                 : names.size() == 1
                         ? "Two concurrent copies of " + names.get(0)
                         : "A race between " + String.join(" and ", names);
+    }
+
+    private String headline(Case found) {
+        String subject = subjectOf(found);
         return Ascii.toUpperCase(subject.substring(0, 1))
                 + subject.substring(1)
                 + (found.diff.lines.isEmpty()
@@ -135,6 +148,7 @@ final class Differences {
         return new Difference(
                 first.steps.get(0),
                 headline(first),
+                evidenceOf(first),
                 new WrongData(
                         String.join("\n", lines),
                         List.copyOf(first.diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),

@@ -2,6 +2,9 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
+import dev.ariadne.sim.check.Direction;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.text.Quantities;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -35,7 +38,7 @@ final class RowDiff {
         }
     }
 
-    record Line(Kind kind, String table, String label, String before, String after) {}
+    record Line(Kind kind, String table, String label, String before, String after, Evidence evidence) {}
 
     RowDiff(Counts before, Counts after) {
         Counts change = after.minus(before);
@@ -54,7 +57,8 @@ final class RowDiff {
                                     row.table(),
                                     row.table() + "." + column,
                                     row.valueOf(column),
-                                    other.valueOf(column)))),
+                                    other.valueOf(column),
+                                    evidenceOf(row.table(), column, Direction.ofValues(other.valueOf(column), row.valueOf(column)))))),
                     () -> addCounts(
                             row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
             changed.ifPresent(added::remove);
@@ -68,7 +72,28 @@ final class RowDiff {
                 row.table(),
                 row.describeAmong(before.plus(after)),
                 count(row, before.get(row)),
-                count(row, after.get(row))));
+                count(row, after.get(row)),
+                evidenceOf(kind, row, before.get(row), after.get(row))));
+    }
+
+    private static Evidence evidenceOf(Kind kind, Row row, BigDecimal before, BigDecimal after) {
+        if (kind != Kind.CHANGED) {
+            return Evidence.of(Evidence.Kind.TABLE, row.table())
+                    .and(Evidence.of(after.compareTo(before) < 0 ? Direction.MISSING : Direction.EXTRA));
+        }
+        return evidenceOf(
+                row.table(),
+                Iterables.getOnlyElement(row.cells().keySet()),
+                row.isNumber() ? Direction.ofValues(after.toString(), before.toString()) : Direction.OTHER);
+    }
+
+    private static Evidence evidenceOf(String table, String column, Direction direction) {
+        return Evidence.of(Evidence.Kind.TABLE, table).and(Evidence.Kind.COLUMN, column).and(Evidence.of(direction));
+    }
+
+    /** Returns the tables, the columns and the directions of the differences, regardless of how many rows have them. */
+    Evidence evidence() {
+        return Evidence.ofAll(lines.stream().map(Line::evidence).toList());
     }
 
     private static String count(Row row, BigDecimal count) {
@@ -99,7 +124,7 @@ final class RowDiff {
     }
 
     List<String> sideBySide(String left, String right) {
-        List<Line> all = new ArrayList<>(List.of(new Line(Kind.CHANGED, "", "", left, right)));
+        List<Line> all = new ArrayList<>(List.of(new Line(Kind.CHANGED, "", "", left, right, Evidence.NONE)));
         all.addAll(lines);
         int labels = Math.min(
                 LABEL_LENGTH_MAX,

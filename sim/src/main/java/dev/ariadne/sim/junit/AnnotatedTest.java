@@ -10,6 +10,7 @@ import dev.ariadne.sim.option.SimOption;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -137,8 +138,10 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
                 .results()
                 .map(number -> "-" + number.group(1))
                 .collect(Collectors.joining());
-        return new OutputFolder(
+        OutputFolder folder = new OutputFolder(
                 JupiterIds.className(node.getUniqueId(), type()) + "." + method().getName() + invocations);
+        return folder.inPackage(
+                type().getPackageName(), options().get(SimOption.TOP).map(Path::of).orElse(folder.base()));
     }
 
     /** Returns the error for a mistake in the test's declaration. */

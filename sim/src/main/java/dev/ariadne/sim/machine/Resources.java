@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.agent.SourceLine;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.hook.memory.CollectionFields;
@@ -152,8 +153,15 @@ public final class Resources {
                     + " of its sockets, although it saw their connections end at least " + DEAD_SOCKET_TIME.toSeconds()
                     + " s ago. The first was connected to " + peers.get(0) + "."
                     + (others.isEmpty() ? "" : " Others were connected to " + list(others) + ".");
-            machine.machines().alarms().report(Observation.certain(GenericCheck.LEAK, detail));
+            machine.machines().alarms().report(Observation.certain(GenericCheck.LEAK, detail, evidenceOf(peers)));
         }
+    }
+
+    /** Identifies a leak by the paths of its files or the peers of its sockets. */
+    public static Evidence evidenceOf(List<String> leaked) {
+        return Evidence.ofAll(leaked.stream()
+                .map(name -> Evidence.of(Evidence.Kind.RESOURCE, withoutNumbers(name)))
+                .toList());
     }
 
     /** Groups the open files of a process by a hash of their path. The hash omits numbers, which differ between runs. */

@@ -258,7 +258,7 @@ public final class BatchResults {
 
     private boolean mayFailEveryOperation() {
         return acceptedInEveryRun()
-                .anyMatch(finding -> findings.acceptance.has(finding.id, Qualifier.FAILS_EVERY_OPERATION));
+                .anyMatch(finding -> findings.acceptance.has(finding.first, Qualifier.FAILS_EVERY_OPERATION));
     }
 
     private static String adviseQualifier(Optional<Finding> cause, Qualifier qualifier) {

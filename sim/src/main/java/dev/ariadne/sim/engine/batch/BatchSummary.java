@@ -186,7 +186,7 @@ final class BatchSummary {
                     + (finding.endedRuns() == 0
                             ? ""
                             : "; " + finding.endedRuns() + " ended there and omitted any later checks");
-        } else if (results.findings.acceptance.entryFor(finding.id).isPresent() && !finding.first.followsFault()) {
+        } else if (results.findings.acceptance.hasEntryFor(finding.first) && !finding.first.followsFault()) {
             runs += "; accepted only after faults, but now occurs without any";
         }
         if (finding.lacksOwnRun()) {

@@ -239,7 +239,7 @@ final class FixVerification {
         String start = NOT_VERIFIED + ifFailed + ".";
         if (id == null) {
             return start;
-        } else if (id.equals(occurrence.id()) || id.equals(occurrence.id().withAnyEvidence())) {
+        } else if (occurrence.isNamedBy(id)) {
             return start + "\nThis is the same finding, " + id + ".";
         }
         return start + "\nThis is another finding, " + occurrence.id() + " instead of " + id

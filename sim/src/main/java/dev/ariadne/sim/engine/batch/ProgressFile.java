@@ -10,15 +10,20 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The file in which one shard of a test keeps its {@link SweepProgress}. It is only a cache, so an unusable file causes only a warning. */
-record ProgressFile(Path path) {
+/**
+ * The file in which one shard of a test keeps its {@link SweepProgress}. It is only a cache, so an unusable file causes only a warning.
+ *
+ * @param unscoped the path in version 0.6.0 and earlier, which names neither the module nor the package. The test resumes from such a file, and then replaces it.
+ */
+record ProgressFile(Path path, Path unscoped) {
     static final String SUFFIX = ".progress";
 
     /** Returns null if the options name no folder. */
-    static @Nullable ProgressFile of(Options options, String test) {
+    static @Nullable ProgressFile of(Options options, String test, String scope) {
         Path folder = options.path(SimOption.PROGRESS);
         if (folder == null) {
             return null;
@@ -27,24 +32,27 @@ record ProgressFile(Path path) {
                     options.name(SimOption.PROGRESS) + ": " + folder + " is a file; name a folder");
         }
         Shard shard = options.shard();
-        return new ProgressFile(folder.resolve(
-                test + (shard.equals(Shard.ALL) ? "" : "-" + shard.index() + "-of-" + shard.count()) + SUFFIX));
+        String name = test + (shard.equals(Shard.ALL) ? "" : "-" + shard.index() + "-of-" + shard.count());
+        // A hash keeps the name short, and free of the separators of a path.
+        String ofScope = scope.isEmpty() ? "" : "." + HexFormat.of().toHexDigits(scope.hashCode());
+        return new ProgressFile(folder.resolve(name + ofScope + SUFFIX), folder.resolve(name + SUFFIX));
     }
 
     List<String> read() {
-        if (!Files.exists(path)) {
+        Path file = Files.exists(unscoped) ? unscoped : path;
+        if (!Files.exists(file)) {
             return List.of();
         }
         try {
-            List<String> lines = Files.readAllLines(path, StandardCharsets.ISO_8859_1);
+            List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
             if (!SweepProgress.isIntact(lines)) {
                 System.err.println(
-                        "warning: the progress file " + path
+                        "warning: the progress file " + file
                                 + " is incomplete or corrupted, so this job does not repeat the failures of earlier jobs. Check their results.");
             }
             return lines;
         } catch (IOException e) {
-            System.err.println("warning: cannot read " + path + ", so the sweep starts from its beginning: " + e);
+            System.err.println("warning: cannot read " + file + ", so the sweep starts from its beginning: " + e);
             return List.of();
         }
     }
@@ -52,6 +60,9 @@ record ProgressFile(Path path) {
     void write(SweepProgress progress) {
         try {
             OutputFolder.writeAtomically(path, progress.text());
+            if (!unscoped.equals(path)) {
+                Files.deleteIfExists(unscoped);
+            }
         } catch (IOException e) {
             System.err.println("warning: cannot write " + path + ", so the next job cannot resume the sweep: " + e);
         }

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.finding.RunId;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -39,7 +39,7 @@ final class RaceList {
 
     /** Returns both stacks if a race has failed the run. */
     static Optional<Section> stacksOfFailure(RunResult.Ended failed) {
-        String evidence = Evidence.of(Objects.requireNonNull(failed.failure()).where());
+        String evidence = Wording.of(Objects.requireNonNull(failed.failure()).where());
         return Simulator.of(failed.sim()).races().races().stream()
                 .map(RaceCheck.Listed::race)
                 .filter(race -> race.subject().equals(evidence))

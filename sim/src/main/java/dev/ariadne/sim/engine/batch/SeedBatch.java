@@ -2,7 +2,6 @@ package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.engine.finding.Acceptance;
-import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.report.CoveragePage;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -101,7 +100,7 @@ public final class SeedBatch {
 
         hashFile = options.hashFile(test);
         resultFolder = options.path(SimOption.RESULTS);
-        progressFile = ProgressFile.of(options, test);
+        progressFile = ProgressFile.of(options, test, runner.folder.scope());
         savedProgress = progressFile == null ? List.of() : progressFile.read();
         selection = SeedSelection.of(settings, options, test, new SweepProgress(savedProgress));
         seeds = selection.seeds();
@@ -172,10 +171,7 @@ public final class SeedBatch {
         isStarted = true;
         BatchResults results = runner.isolating(() -> search(onFailure));
         outcome = results;
-        long added = results.findings.saveAccepted();
-        if (added > 0) {
-            results.remarks.add("Added " + Quantities.count(added, "finding") + " to " + AcceptedFile.NAME);
-        }
+        results.remarks.addAll(results.findings.saveAccepted());
         if (hashFile != null) {
             OutputFolder.write(
                     hashFile, results.hashes.stream().map(line -> line + "\n").collect(Collectors.joining()));

@@ -1,5 +1,9 @@
 package dev.ariadne.sim.engine.finding;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.engine.run.FailureKind;
@@ -13,10 +17,11 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Trace;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,36 +29,51 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The findings of one test that its team has accepted. Any thread may use this object. */
 public final class Acceptance {
     private final Path top;
     private final String test;
+    private final String scope;
     private final boolean acceptsAll;
 
-    private final Map<FindingId, Set<Qualifier>> entries = new LinkedHashMap<>();
+    /** The finding of the plan that is being replayed or verified, if any. */
+    private final @Nullable FindingId replayed;
+
+    private final List<AcceptedFinding> entries = new ArrayList<>();
 
     /** With {@code -Dsim.all}, the user wants to accept flaky tests, which must not hide the failure of a simulation. */
     public static Acceptance ofSearch(Runner runner, Options options) {
         boolean acceptsAll = options.isOn(SimOption.ACCEPT, false)
                 && options.get(SimOption.ALL).orElse("false").equals("false");
-        return new Acceptance(runner, options, runner.isUsersTest() && acceptsAll);
+        return new Acceptance(runner, options, runner.isUsersTest() && acceptsAll, null);
     }
 
     /** The finding that a plan has shown must not occur again, even if it is still in the file. */
     public static Acceptance ofReplay(Runner runner, Options options, Plan plan) {
-        Acceptance others = new Acceptance(runner, options, /* acceptsAll= */ false);
-        FindingId.of(plan).ifPresent(id -> others.entries.keySet().removeAll(List.of(id, id.withAnyEvidence())));
-        return others;
+        return new Acceptance(runner, options, /* acceptsAll= */ false, FindingId.of(plan).orElse(null));
     }
 
-    private Acceptance(Runner runner, Options options, boolean acceptsAll) {
+    private Acceptance(Runner runner, Options options, boolean acceptsAll, @Nullable FindingId replayed) {
         this.acceptsAll = acceptsAll;
+        this.replayed = replayed;
         top = options.get(SimOption.TOP).map(Path::of).orElse(runner.folder.base());
-        test = runner.folder.test().replaceAll("[\\s#]", "_");
+        test = asWord(runner.folder.test());
+        scope = runner.folder.scope().isEmpty() ? "." : asWord(runner.folder.scope());
         if (runner.isUsersTest()) {
-            entries.putAll(new AcceptedFile(top).findingsOf(test));
+            entries.addAll(new AcceptedFile(top).findings());
         }
+        entries.removeIf(entry -> !entry.test().equals(test) || (entry.scope() != null && !scope.equals(entry.scope())));
+        if (replayed != null) {
+            entries.removeIf(entry -> entry.id().equals(replayed) || entry.id().equals(replayed.withAnyEvidence()));
+        }
+        entries.sort(Comparator.comparing((AcceptedFinding entry) -> entry.id().isWildcard())
+                .thenComparing(AcceptedFinding::isImprecise));
+    }
+
+    private static String asWord(String name) {
+        return name.replaceAll("[\\s#]", "_");
     }
 
     /** Returns whether no finding of this test can be an accepted one. */
@@ -61,13 +81,35 @@ public final class Acceptance {
         return entries.isEmpty() && !acceptsAll;
     }
 
+    /** Returns the IDs of the test's entries. */
     public Set<FindingId> entries() {
-        return entries.keySet();
+        return ImmutableSet.copyOf(Lists.transform(entries, AcceptedFinding::id));
     }
 
-    /** Returns the entry of the file that names a finding. */
-    public Optional<FindingId> entryFor(FindingId id) {
-        return Stream.of(id, id.withAnyEvidence()).filter(entries::containsKey).findFirst();
+    /** Returns the entries that name an occurrence, the most precise first. */
+    Stream<AcceptedFinding> entriesFor(Occurrence occurrence) {
+        if (replayed != null && occurrence.isNamedBy(replayed) && !replayed.isWildcard()) {
+            return Stream.empty(); // the plan and an entry may name one finding with the IDs of different versions
+        }
+        return entries.stream()
+                .filter(entry -> entry.isImprecise()
+                        ? occurrence.isNamedBy(entry.id())
+                        : entry.id().equals(occurrence.id())
+                                || entry.id().equals(occurrence.id().withAnyEvidence()));
+    }
+
+    /** Returns whether the file names an occurrence, even if the qualifier {@code after-faults} excludes it. */
+    public boolean hasEntryFor(Occurrence occurrence) {
+        return entriesFor(occurrence).findAny().isPresent();
+    }
+
+    /** Returns the wildcard if the most precise entry for an occurrence is one, and otherwise the occurrence's own ID. */
+    FindingId idOf(Occurrence occurrence) {
+        return entriesFor(occurrence)
+                .findFirst()
+                .map(AcceptedFinding::id)
+                .filter(FindingId::isWildcard)
+                .orElse(occurrence.id());
     }
 
     /** A run that hangs, leaves the simulation or misuses the API tests nothing, so its failure cannot be accepted. */
@@ -76,17 +118,17 @@ public final class Acceptance {
         return type != FailureType.HANG && !type.isLimitOfSimulator() && !FailureKind.isMisuse(occurrence.failure());
     }
 
-    /** Returns whether the entry for a finding has a qualifier. */
-    public boolean has(FindingId id, Qualifier qualifier) {
-        return entries.getOrDefault(entryFor(id).orElse(id), Set.of()).contains(qualifier);
+    /** Returns whether the most precise entry for an occurrence has a qualifier. */
+    public boolean has(Occurrence occurrence, Qualifier qualifier) {
+        return entriesFor(occurrence).limit(1).anyMatch(entry -> entry.has(qualifier));
     }
 
-    private boolean isListed(FindingId id, boolean followsFault) {
-        return entryFor(id).isPresent() && (followsFault || !has(id, Qualifier.AFTER_FAULTS));
+    private boolean isListed(Occurrence occurrence, boolean followsFault) {
+        return hasEntryFor(occurrence) && (followsFault || !has(occurrence, Qualifier.AFTER_FAULTS));
     }
 
     public boolean accepts(Occurrence occurrence) {
-        return (acceptsAll || isListed(occurrence.id(), occurrence.followsFault())) && isPossible(occurrence);
+        return (acceptsAll || isListed(occurrence, occurrence.followsFault())) && isPossible(occurrence);
     }
 
     /** Returns whether a run has reached the end of the test, or a finding that may end every run. */
@@ -94,7 +136,7 @@ public final class Acceptance {
         return run.hasPassed()
                 || (!isEmpty()
                         && Occurrence.failuresOf(run).stream()
-                                .anyMatch(each -> has(each.id(), Qualifier.ENDS_EVERY_RUN)));
+                                .anyMatch(each -> has(each, Qualifier.ENDS_EVERY_RUN)));
     }
 
     public boolean acceptsFailureOf(RunResult run) {
@@ -121,7 +163,7 @@ public final class Acceptance {
             } else if (occurrence.passed() != null) {
                 occurrence.knob().ifPresent(knob -> knobs.replace(knob, "true", KnownFindings.ACCEPTED));
             } else {
-                knobOf(run, entryFor(occurrence.id()).orElse(occurrence.id()))
+                knobOf(run, idOf(occurrence))
                         .ifPresent(knob -> knobs.putIfAbsent(knob, KnownFindings.ACCEPTED));
             }
         }
@@ -144,25 +186,49 @@ public final class Acceptance {
 
     /** Returns whether {@code -Dsim.accept} could save a finding only by writing a wildcard, which would also cover new bugs. */
     boolean needsWildcard(Finding accepted) {
-        return accepted.id.isWildcard() && !isListed(accepted.id, accepted.alwaysFollowsFault());
+        return accepted.id.isWildcard() && !isListed(accepted.first, accepted.alwaysFollowsFault());
     }
 
     /** Returns the line of the file that would accept a finding. */
     String lineFor(Finding finding) {
-        Set<Qualifier> qualifiers = finding.alwaysFollowsFault() ? Set.of(Qualifier.AFTER_FAULTS) : Set.of();
-        return AcceptedFile.FINDING + " "
-                + AcceptedFile.entryOf(test, finding.id, qualifiers).test();
+        return AcceptedFile.FINDING + " " + newEntryFor(finding);
     }
 
-    /** Writes findings to the file if {@code -Dsim.accept} is set, and returns the number of new entries. */
-    long save(List<Finding> accepted) {
+    private AcceptedFinding newEntryFor(Finding finding) {
+        Set<Qualifier> qualifiers = finding.alwaysFollowsFault() ? Set.of(Qualifier.AFTER_FAULTS) : Set.of();
+        return new AcceptedFinding(test, finding.id, qualifiers, scope);
+    }
+
+    /**
+     * Writes findings to the file if {@code -Dsim.accept} is set, and replaces the imprecise entries that have covered them.
+     *
+     * @param named the entries that have named each finding
+     * @return the lines for the summary
+     */
+    List<String> save(List<Finding> accepted, SetMultimap<FindingId, AcceptedFinding> named) {
+        Set<AcceptedFinding> imprecise = accepted.stream()
+                .flatMap(each -> named.get(each.id).stream())
+                .filter(AcceptedFinding::isImprecise)
+                .collect(ImmutableSet.toImmutableSet());
         if (!acceptsAll || accepted.isEmpty()) {
-            return 0;
+            return imprecise.stream()
+                    .map(entry -> "The entry " + entry.id() + " in " + AcceptedFile.NAME
+                            + " is imprecise, so it can also accept another bug. Refine it with " + SimOption.ACCEPT + ".")
+                    .toList();
         }
-        AcceptedFile.update(
-                top,
-                file -> accepted.forEach(
-                        each -> file.addFinding(test, each.id, each.alwaysFollowsFault(), each.first.summary())));
-        return accepted.stream().filter(each -> !entries.containsKey(each.id)).count();
+        AcceptedFile.update(top, file -> {
+            for (Finding each : accepted) {
+                file.addFinding(
+                        newEntryFor(each), Sets.intersection(named.get(each.id), imprecise), each.first.summary());
+            }
+            file.removeFindings(imprecise);
+        });
+        List<String> lines = new ArrayList<>();
+        long added = accepted.stream().filter(each -> !named.containsKey(each.id)).count();
+        if (added > 0) {
+            lines.add("Added " + Quantities.count(added, "finding") + " to " + AcceptedFile.NAME);
+        }
+        imprecise.forEach(entry -> lines.add("Refined the entry " + entry.id() + " in " + AcceptedFile.NAME));
+        return lines;
     }
 }

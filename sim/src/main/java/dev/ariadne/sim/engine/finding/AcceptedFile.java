@@ -3,8 +3,6 @@ package dev.ariadne.sim.engine.finding;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
-import com.google.common.collect.Maps;
-import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.text.Abbreviation;
@@ -16,8 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,8 +36,7 @@ public final class AcceptedFile {
     private static final String COMMENT = "(?:\\s+#\\s*(.*))?";
     private static final List<Pattern> LINES = List.of(
             Pattern.compile("(flaky|not-simulated|no-verdict)\\s+([^\\s#]+#\\S+)" + COMMENT),
-            Pattern.compile("(finding)\\s+(\\S+\\s+" + FindingId.FORMAT + "(?:\\s+(?:"
-                    + Joiner.on('|').join(Qualifier.values()) + "))*)" + COMMENT));
+            Pattern.compile("(finding)\\s+(" + AcceptedFinding.FORMAT + ")" + COMMENT));
     private static final int COMMENT_LENGTH_MAX = 160;
 
     /** @param test for a finding, the test is followed by the finding's ID */
@@ -80,7 +76,7 @@ public final class AcceptedFile {
                                 + "' is not a valid entry. "
                                 + (text.startsWith(FINDING)
                                         ? "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
-                                                + Joiner.on(", ").join(Qualifier.values()) + "."
+                                                + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE."
                                         : "Write flaky, not-simulated or no-verdict, and then a test such as com.acme.CartTest#adds."));
             }
         }
@@ -132,43 +128,40 @@ public final class AcceptedFile {
         entries.putIfAbsent(entry, Abbreviation.middle(comment.replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
     }
 
-    /** An entry that exists keeps its comment, and the qualifiers that the team has added. */
-    void addFinding(String test, FindingId id, boolean needsFault, String comment) {
-        Entry earlier = entriesOf(test).get(id);
-        Set<Qualifier> qualifiers = earlier == null ? EnumSet.of(Qualifier.AFTER_FAULTS) : qualifiersOf(earlier);
-        if (!needsFault) {
-            qualifiers.remove(Qualifier.AFTER_FAULTS);
-        }
-        String kept = earlier == null ? null : entries.remove(earlier);
-        if (kept == null) {
-            add(entryOf(test, id, qualifiers), comment);
-        } else {
-            entries.put(entryOf(test, id, qualifiers), kept);
-        }
+    /** Returns the accepted findings of all tests. */
+    List<AcceptedFinding> findings() {
+        return entries.keySet().stream()
+                .filter(entry -> entry.category.equals(FINDING))
+                .map(entry -> AcceptedFinding.parse(entry.test))
+                .toList();
     }
 
-    static Entry entryOf(String test, FindingId id, Set<Qualifier> qualifiers) {
-        return new Entry(FINDING, Joiner.on(' ').join(test, id, qualifiers.toArray()));
-    }
-
-    Map<FindingId, Set<Qualifier>> findingsOf(String test) {
-        return Maps.transformValues(entriesOf(test), AcceptedFile::qualifiersOf);
-    }
-
-    private Map<FindingId, Entry> entriesOf(String test) {
-        Map<FindingId, Entry> findings = new LinkedHashMap<>();
-        for (Entry entry : entries.keySet()) {
-            List<String> words = Splitter.on(' ').splitToList(entry.test);
-            if (entry.category.equals(FINDING) && words.get(0).equals(test)) {
-                findings.putIfAbsent(FindingId.parse(words.get(1)).orElseThrow(), entry);
+    /**
+     * Adds a finding, or widens its entry. The result keeps the comments and the qualifiers of that entry and of the imprecise entries that have covered
+     * the finding. It has the given comment only if there is no such entry.
+     */
+    void addFinding(AcceptedFinding found, Set<AcceptedFinding> imprecise, String comment) {
+        AcceptedFinding merged = found;
+        Set<String> kept = new LinkedHashSet<>();
+        for (Entry entry : List.copyOf(entries.keySet())) {
+            AcceptedFinding earlier = entry.category.equals(FINDING) ? AcceptedFinding.parse(entry.test) : null;
+            if (earlier != null && (earlier.isFor(found) || imprecise.contains(earlier))) {
+                merged = merged.widenedBy(earlier);
+                kept.add(earlier.isFor(found) ? entries.remove(entry) : entries.get(entry));
             }
         }
-        return findings;
+        Entry added = new Entry(FINDING, merged.toString());
+        if (kept.isEmpty()) {
+            add(added, comment);
+        } else {
+            kept.remove("");
+            entries.put(added, String.join("; ", kept));
+        }
     }
 
-    private static Set<Qualifier> qualifiersOf(Entry entry) {
-        Set<Qualifier> qualifiers = EnumSet.allOf(Qualifier.class);
-        qualifiers.removeIf(each -> !entry.test.contains(" " + each));
-        return qualifiers;
+    void removeFindings(Set<AcceptedFinding> findings) {
+        entries.keySet()
+                .removeIf(entry ->
+                        entry.category.equals(FINDING) && findings.contains(AcceptedFinding.parse(entry.test)));
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Receives every result of a search, and keeps the list of its findings. */
@@ -32,6 +33,9 @@ public final class Findings {
 
     /** The knobs with which runs continue past the findings of each severity. */
     private final SetMultimap<Severity, String> knobs = LinkedHashMultimap.create();
+
+    /** The entries of the accepted file that have named each finding. */
+    private final SetMultimap<FindingId, AcceptedFinding> entries = LinkedHashMultimap.create();
 
     public Findings(Acceptance acceptance, Policy policy) {
         this.acceptance = acceptance;
@@ -76,6 +80,7 @@ public final class Findings {
 
     private Finding add(Occurrence occurrence, Severity severity, RunSpec spec, RunResult run, boolean isFurther) {
         FindingId id = idOf(occurrence);
+        acceptance.entriesFor(occurrence).limit(1).forEach(entry -> entries.put(id, entry));
         Finding finding = all.get(id);
         if (finding == null
                 || severity.compareTo(finding.severity) < 0
@@ -92,13 +97,12 @@ public final class Findings {
     private FindingId idOf(Occurrence occurrence) {
         FindingId id = occurrence.id();
         long variants = all.keySet().stream()
-                .filter(other -> other.place().equals(id.place())
-                        && acceptance.entryFor(other).isEmpty())
+                .filter(other -> other.place().equals(id.place()) && !entries.containsKey(other))
                 .count();
         boolean isExact = occurrence.failure().where() instanceof Alarm alarm && alarm.isIdentified();
-        return acceptance
-                .entryFor(id)
-                .orElse(isExact || all.containsKey(id) || variants < VARIANTS_MAX ? id : id.withAnyEvidence());
+        return acceptance.hasEntryFor(occurrence) || isExact || all.containsKey(id) || variants < VARIANTS_MAX
+                ? acceptance.idOf(occurrence)
+                : id.withAnyEvidence();
     }
 
     /**
@@ -140,17 +144,17 @@ public final class Findings {
         return others;
     }
 
-    /** Saves the findings that {@code -Dsim.accept} can accept, and returns the number of new entries. */
-    public long saveAccepted() {
+    /** Saves the findings that {@code -Dsim.accept} can accept, and returns the lines that the summary has about the file. */
+    public List<String> saveAccepted() {
         return acceptance.save(of(Severity.ACCEPTED).stream()
                 .filter(finding -> !finding.id.isWildcard() && !isUnsaved(finding))
-                .toList());
+                .toList(), entries);
     }
 
     /** Returns whether {@code -Dsim.accept} omits a finding, because its check has too many different messages. */
     public boolean isUnsaved(Finding finding) {
         return finding.severity == Severity.ACCEPTED
-                && (finding.id.isWildcard() || !acceptance.entries().contains(finding.id))
+                && (finding.id.isWildcard() || !entries.containsKey(finding.id))
                 && missingWildcards().anyMatch(wildcard -> wildcard.id.equals(finding.id.withAnyEvidence()));
     }
 
@@ -170,6 +174,6 @@ public final class Findings {
 
     /** Returns the accepted findings that no run has shown. */
     public Set<FindingId> stale() {
-        return Sets.difference(acceptance.entries(), all.keySet());
+        return Sets.difference(acceptance.entries(), entries.values().stream().map(AcceptedFinding::id).collect(Collectors.toSet()));
     }
 }

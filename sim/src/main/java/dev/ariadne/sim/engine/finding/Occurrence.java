@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One appearance of a finding in a run.
  *
+ * @param idOfWording the ID that version 0.6.0 gave this occurrence
  * @param passed the details of a finding that the run has continued past, or null for the run's own failure
  * @param followsFault whether the run has stalls, or a planned fault before this occurrence
  */
 public record Occurrence(
-        FindingId id, SeedFailure failure, @Nullable PassedFinding passed, boolean followsFault) {
+        FindingId id, FindingId idOfWording, SeedFailure failure, @Nullable PassedFinding passed, boolean followsFault) {
     private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.){2,}(?=[A-Z])");
 
     /** Returns the occurrences of a run, beginning with its failure. */
@@ -66,8 +67,13 @@ public record Occurrence(
                                 String.valueOf(each.getMessage())),
                         each));
         return Stream.concat(Stream.of(failure), others)
-                .map(each -> new Occurrence(FindingId.of(each), each, passed, followsFault))
+                .map(each -> new Occurrence(FindingId.of(each), FindingId.ofWording(each), each, passed, followsFault))
                 .toList();
+    }
+
+    /** Returns whether an ID names this occurrence. The ID may be a wildcard, or come from version 0.6.0. */
+    public boolean isNamedBy(FindingId other) {
+        return List.of(id, idOfWording, id.withAnyEvidence()).contains(other);
     }
 
     public boolean is(PassedFinding.Kind kind) {

@@ -3,9 +3,9 @@ package dev.ariadne.sim.engine.run;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Checks;
-import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.machine.DeadlockError;
 import dev.ariadne.sim.world.Origin;
@@ -96,13 +96,13 @@ public record FailureKind(String title, String place) {
         };
     }
 
-    /** Returns the text that separates a failure from the other bugs of its kind. */
-    static String evidence(SeedFailure failure) {
+    /** Returns the {@link Wording} of a failure. The IDs of version 0.6.0 depend on this result, so it must never change. */
+    static String wording(SeedFailure failure) {
         Throwable where = failure.where();
         String detail = failure.violation().detail();
         if (isDeadlock(failure)) {
             return Stream.concat(Stream.of(where), Stream.of(where.getSuppressed()))
-                    .map(Evidence::methodOf)
+                    .map(Wording::methodOf)
                     .distinct()
                     .sorted()
                     .collect(Collectors.joining(" "));
@@ -112,14 +112,14 @@ public record FailureKind(String title, String place) {
             return "";
         } else if (FailureType.of(failure.violation()) == FailureType.SERVER_EXITED) {
             // The detail ends with the server's log, whose last exception is usually the root cause.
-            return Evidence.ofFirstSentence(detail)
+            return Wording.ofFirstSentence(detail)
                     + Streams.findLast(EXCEPTION.matcher(detail).results())
                             .map(MatchResult::group)
                             .orElse("");
         } else if (isNamed(failure)) {
-            return isOfSimulator(failure) ? Evidence.ofFirstSentence(detail) : Evidence.ofMessage(detail);
+            return isOfSimulator(failure) ? Wording.ofFirstSentence(detail) : Wording.ofMessage(detail);
         }
-        return Evidence.of(firstOfGroup(where));
+        return Wording.of(firstOfGroup(where));
     }
 
     /** Returns the frames that locate a failure, the innermost first. An assertion also has its caller. */

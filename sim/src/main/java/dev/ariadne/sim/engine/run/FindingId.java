@@ -9,6 +9,7 @@ import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -42,16 +44,25 @@ public record FindingId(String place, String evidence) {
     private static final int HELPER_LINES_MAX = 6;
 
     public static FindingId of(SeedFailure failure) {
+        return of(failure, Evidence::identify);
+    }
+
+    /** Returns the ID that version 0.6.0 gave a failure. It has the same place, but several bugs may share its wording. */
+    public static FindingId ofWording(SeedFailure failure) {
+        return of(failure, (thrown, wording) -> wording);
+    }
+
+    private static FindingId of(SeedFailure failure, BiFunction<Throwable, String, String> identify) {
         if (failure.where() instanceof Alarm
-                && Evidence.rootOf(failure.where()) instanceof AssertionError swallowed
+                && Wording.rootOf(failure.where()) instanceof AssertionError swallowed
                 && !(swallowed instanceof Alarm)) {
             // An assertion is the same finding whether it has ended a thread, or has made a generic check fail.
-            return of(new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed));
+            return of(new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed), identify);
         }
         List<StackTraceElement> frames = FailureKind.location(failure);
         boolean isInHelper = frames.size() > 1 && linesOf(frames.get(0)).size() <= HELPER_LINES_MAX;
         FailureKind kind = FailureKind.of(failure);
-        String evidence = FailureKind.evidence(failure).replaceAll("s\\b", ""); // a plural depends on a value
+        String wording = FailureKind.wording(failure).replaceAll("s\\b", ""); // a plural depends on a value
         String place = failure.where() instanceof FailureKind.NoStack
                 ? kind.place()
                 : frames.stream()
@@ -60,10 +71,11 @@ public record FindingId(String place, String evidence) {
                         .collect(Collectors.joining(" from "));
         if (place.isEmpty() && failure.where() instanceof Alarm) {
             place = Splitter.on(' ')
-                    .splitToStream(evidence)
+                    .splitToStream(wording)
                     .limit(OPENING_WORDS)
                     .collect(Collectors.joining(" "));
         }
+        String evidence = identify.apply(FailureKind.firstOfGroup(failure.where()), wording);
         return new FindingId(hash(kind.title() + " " + place, 6), hash(evidence, 4));
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +21,13 @@ import java.util.stream.Stream;
  *
  * @param test {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized; or a scenario's name
  * @param base the folder in which the user started the command, to which reported paths are relative
+ * @param scope separates the test from the project's other tests with its name, or is empty
  */
-public record OutputFolder(String test, Path folder, Path base) {
+public record OutputFolder(String test, Path folder, Path base, String scope) {
+    public OutputFolder(String test, Path folder, Path base) {
+        this(test, folder, base, "");
+    }
+
     /** Creates the folder of a test under {@code target/sim}. It holds the files of the last batch and of all replays since then. */
     public OutputFolder(String test) {
         this(
@@ -33,7 +39,21 @@ public record OutputFolder(String test, Path folder, Path base) {
     }
 
     OutputFolder movedTo(Path other) {
-        return new OutputFolder(test, other.toAbsolutePath().normalize(), base);
+        return new OutputFolder(test, other.toAbsolutePath().normalize(), base, scope);
+    }
+
+    /**
+     * Returns this folder for a test in the given package of the current module. Its scope is {@code MODULE:PACKAGE}, or only the package if the module
+     * is the outermost project. Users keep the scope in their repositories, so its format must not change.
+     *
+     * @param top the folder of the outermost project
+     */
+    public OutputFolder inPackage(String name, Path top) {
+        Path module = BuildTool.module();
+        Path root = top.toAbsolutePath().normalize();
+        String path = BuildTool.withSlashes(
+                Objects.equals(root.getRoot(), module.getRoot()) ? root.relativize(module) : module);
+        return new OutputFolder(test, folder, base, path.isEmpty() ? name : path + ":" + name);
     }
 
     /** Deletes the files of earlier runs. */

@@ -211,7 +211,7 @@ public final class Aftermath implements LoadCheck {
             String detail = machine.name() + " has " + open + " open files when it is idle, but "
                     + reference.get(files).orElseThrow() + " without faults. It has not closed "
                     + Resources.list(leaked) + ".";
-            harness.alarms().report(Observation.certain(GenericCheck.LEAK, detail));
+            harness.alarms().report(Observation.certain(GenericCheck.LEAK, detail, Resources.evidenceOf(leaked)));
         }
     }
 

@@ -151,11 +151,11 @@ public final class CheckedLoad {
         harness.effectsChecked(result);
         for (Difference difference : result.differences()) {
             harness.world().trace().attach(difference.data());
+            Alarm alarm = new Alarm(difference.data().detail(), stackOf(difference.step()), null);
             harness.alarms()
                     .report(new Observation.OfCheck(
                             GenericCheck.WRONG_DATA,
-                            new Alarm(difference.data().detail(), stackOf(difference.step()), null)
-                                    .identifiedBy(difference.identity()),
+                            difference.evidence().attachTo(alarm.identifiedBy(difference.identity())),
                             Observation.Certainty.INDEPENDENT));
         }
         result.doubts()

@@ -8,6 +8,7 @@ import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
+import dev.ariadne.sim.workload.http.ScriptRunner.FinalCheck;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.world.World;
@@ -50,7 +51,7 @@ final class FinalRequests {
         if (losesPowerFirst) {
             checkAfterPowerLoss();
         } else {
-            check("the recovery");
+            check(new FinalCheck("recovery", "the recovery"));
         }
         if (!hasFailed && runner.script.isDurable) {
             checkAfterIdleTime();
@@ -64,7 +65,7 @@ final class FinalRequests {
         runner.script.losingPower.forEach(Machine::powerOff);
         runner.script.losingPower.forEach(Machine::start);
         harness.awaitReady();
-        check("the final power loss");
+        check(new FinalCheck("power loss", "the final power loss"));
     }
 
     private void checkAfterIdleTime() {
@@ -79,7 +80,7 @@ final class FinalRequests {
                     "idle time",
                     "The final check of " + load.name() + " waited only " + seconds + " s for background work");
         }
-        check(seconds + " s without requests");
+        check(new FinalCheck("idle time", seconds + " s without requests"));
     }
 
     private void reportErrors(String event, List<IOException> errors) {
@@ -107,19 +108,20 @@ final class FinalRequests {
         }
     }
 
-    private void check(String event) {
+    private void check(FinalCheck check) {
         isRunning = true;
-        Services.startThread(load.machine(), load.name() + "-final-check", () -> send(event));
+        Services.startThread(load.machine(), load.name() + "-final-check", () -> send(check));
         while (isRunning && load.isOpen()) {
             harness.poll(Duration.ofSeconds(10), () -> !isRunning);
         }
         harness.poll(Duration.ofMillis(1), () -> false); // the failure of a thread reaches the run in a later event
     }
 
-    private void send(String event) throws InterruptedException {
+    private void send(FinalCheck check) throws InterruptedException {
+        String event = check.event();
         Duration limit = load.settings().recoveryLimit();
         try {
-            List<IOException> errors = runner.checkFinally(event, limit);
+            List<IOException> errors = runner.checkFinally(check, limit);
             SimThread.simulate(() -> reportErrors(event, errors));
         } catch (IOException e) {
             hasFailed = true;

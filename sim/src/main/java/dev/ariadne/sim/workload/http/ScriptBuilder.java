@@ -6,18 +6,28 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonPrimitive;
+import dev.ariadne.sim.check.Direction;
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.check.Evidence.Kind;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.text.StrictJson;
+import dev.ariadne.sim.workload.http.ScriptRequest.Flaw;
 import dev.ariadne.sim.workload.http.SessionValues.Saved;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the calls of an {@code HttpScript}, and collects them in a {@link Script}. That class documents the methods. */
 public final class ScriptBuilder {
+    private static final Pattern STATE = Pattern.compile("[\\p{L}_-]+");
+
     final Script script;
 
     public ScriptBuilder(List<String> urls) {
@@ -96,7 +106,7 @@ public final class ScriptBuilder {
                 "expect",
                 (response, session) -> unless(
                         session.placeholders().count(text, response.body()) > 0,
-                        "does not contain \"" + session.fill(text) + "\""));
+                        "does not contain \"" + session.fill(text) + "\"", text, Evidence.of(Direction.MISSING)));
     }
 
     public void expectCount(String text, int count) {
@@ -112,7 +122,7 @@ public final class ScriptBuilder {
             return unless(
                     actual == count,
                     "contains \"" + session.fill(text) + "\" " + (actual == 1 ? "once" : actual + " times")
-                            + " instead of " + count);
+                            + " instead of " + count, text, Evidence.of(Direction.ofCounts(actual, count)));
         });
     }
 
@@ -122,7 +132,7 @@ public final class ScriptBuilder {
         check("expectJson", (response, session) -> {
             Optional<JsonElement> document = session.jsonOf(response);
             if (document.isEmpty()) {
-                return Optional.of("has no value at " + pointer + ", because it is not valid JSON");
+                return Optional.of(new Flaw("has no value at " + pointer + ", because it is not valid JSON", Evidence.NONE));
             }
             Optional<JsonElement> actual = StrictJson.at(document.get(), pointer);
             Optional<JsonElement> literal = session.placeholders().jsonLiteral(value);
@@ -136,8 +146,23 @@ public final class ScriptBuilder {
             return unless(
                     isEqual,
                     "has " + actual.map(Object::toString).orElse("no value") + " at " + pointer + " instead of "
-                            + literal.map(Object::toString).orElse("\"" + text + "\""));
+                            + literal.map(Object::toString).orElse("\"" + text + "\""), pointer, differenceOf(actual, literal.orElse(new JsonPrimitive(text)), text.equals(value)));
         });
+    }
+
+    /** @param isConstant whether all operations expect the same value. A wrong word then names a state, and not the data of another operation. */
+    private static Evidence differenceOf(Optional<JsonElement> found, JsonElement expected, boolean isConstant) {
+        JsonElement actual = found.orElse(JsonNull.INSTANCE);
+        if (actual.isJsonNull()) {
+            return Evidence.of(Direction.MISSING);
+        } else if (actual instanceof JsonArray elements && expected instanceof JsonArray wanted) {
+            return Evidence.of(Direction.ofCounts(elements.size(), wanted.size()));
+        } else if (!actual.isJsonPrimitive() || !expected.isJsonPrimitive()) {
+            return Evidence.of(Direction.OTHER);
+        }
+        return isConstant && STATE.matcher(actual.getAsString()).matches()
+                ? Evidence.of(Kind.STATE, actual.getAsString())
+                : Evidence.of(Direction.ofValues(actual.getAsString(), expected.getAsString()));
     }
 
     public void saveBody(String name) {
@@ -217,17 +242,20 @@ public final class ScriptBuilder {
             Optional<Saved> value =
                     read.apply(response, session).filter(found -> !found.text().isEmpty());
             value.ifPresent(found -> session.save(name, found));
-            return unless(value.isPresent(), "has no " + part);
+            return unless(value.isPresent(), "has no " + part, part, Evidence.of(Direction.MISSING));
         });
     }
 
-    private void check(String method, BiFunction<Response, SessionValues, Optional<String>> mismatch) {
+    private void check(String method, BiFunction<Response, SessionValues, Optional<Flaw>> flaw) {
         script.hasOtherChecks |= !method.equals("expect");
-        previous(method).checks.add(new ScriptRequest.Check(mismatch, new Throwable()));
+        previous(method).checks.add(new ScriptRequest.Check(flaw, new Throwable()));
     }
 
-    private static Optional<String> unless(boolean isRight, String mismatch) {
-        return isRight ? Optional.empty() : Optional.of(mismatch);
+    /** @param part the expected text, the JSON pointer or the header, as the test declares it */
+    private static Optional<Flaw> unless(boolean isRight, String phrase, String part, Evidence difference) {
+        return isRight
+                ? Optional.empty()
+                : Optional.of(new Flaw(phrase, Evidence.of(Kind.PART, part).and(difference)));
     }
 
     private ScriptRequest previous(String method) {

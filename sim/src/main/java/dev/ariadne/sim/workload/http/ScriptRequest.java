@@ -1,6 +1,8 @@
 package dev.ariadne.sim.workload.http;
 
 import com.google.common.base.Joiner;
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.check.Evidence.Kind;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,15 +43,23 @@ final class ScriptRequest {
 
     private final Set<String> saves = new TreeSet<>();
 
-    /** @param mismatch returns a phrase such as "has no header Location" if a response is wrong, and may save a value in the session */
-    record Check(BiFunction<Response, SessionValues, Optional<String>> mismatch, Throwable declaration) {}
+    /** @param flaw returns the flaw of a wrong response, and may save a value in the session */
+    record Check(BiFunction<Response, SessionValues, Optional<Flaw>> flaw, Throwable declaration) {}
+
+    /** @param phrase continues a sentence about the response, such as "has no header Location" */
+    record Flaw(String phrase, Evidence evidence) {}
 
     /** Describes a response that is not the expected one. */
-    record Mismatch(String text, Throwable declaration) {
+    record Mismatch(String text, Evidence evidence, Throwable declaration) {
+        /** Adds a sentence, and the phase of the run in which the response was wrong. */
+        Mismatch in(String phase, String sentence) {
+            return new Mismatch(text + " " + sentence, evidence.and(Kind.PHASE, phase), declaration);
+        }
+
         AssertionError toAssertion(String suffix) {
             AssertionError error = new AssertionError(text + suffix);
             error.setStackTrace(declaration.getStackTrace());
-            return error;
+            return evidence.attachTo(error);
         }
     }
 
@@ -83,19 +93,30 @@ final class ScriptRequest {
     /** Applies the checks in order, and returns the first mismatch. */
     Optional<Mismatch> check(Response response, SessionValues session) {
         if (response.diversion() != null) {
-            return Optional.of(new Mismatch(response.toString(), declaration));
+            return Optional.of(new Mismatch(response.toString(), evidenceOf(response), declaration));
         } else if (!accepts(response.status())) {
             String allowed =
                     statuses.isEmpty() ? "from 200 to 299" : Joiner.on(" or ").join(statuses);
-            return Optional.of(new Mismatch(response + ", but the status must be " + allowed + ".", declaration));
+            return Optional.of(new Mismatch(response + ", but the status must be " + allowed + ".", evidenceOf(response), declaration));
         }
         for (Check check : checks) {
-            Optional<String> phrase = SimThread.simulate(() -> check.mismatch.apply(response, session));
-            if (phrase.isPresent()) {
-                return Optional.of(new Mismatch(response + ", which " + phrase.get() + ".", check.declaration));
+            Flaw flaw = SimThread.simulate(() -> check.flaw.apply(response, session)).orElse(null);
+            if (flaw != null) {
+                // A correct service may return any of the accepted statuses, so the status is not part of the evidence.
+                return Optional.of(new Mismatch(
+                        response + ", which " + flaw.phrase + ".", evidence().and(flaw.evidence), check.declaration));
             }
         }
         return Optional.empty();
+    }
+
+    Evidence evidence() {
+        return Evidence.of(Kind.REQUEST, this);
+    }
+
+    /** Returns the evidence for a response whose status is wrong. */
+    Evidence evidenceOf(Response response) {
+        return evidence().and(Kind.STATUS, response.status());
     }
 
     @Override

@@ -3,6 +3,9 @@ package dev.ariadne.sim.workload.http;
 import static com.google.common.base.Preconditions.checkState;
 import static dev.ariadne.sim.workload.http.SharedSession.warn;
 
+import dev.ariadne.sim.check.Direction;
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.check.Evidence.Kind;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.thread.SimThread;
@@ -77,6 +80,14 @@ public final class ScriptRunner {
                     load);
         }
     }
+
+    /**
+     * One of the final checks of a run.
+     *
+     * @param phase names the check in the evidence, and is the same in every run
+     * @param event precedes the check, such as "180 s without requests"
+     */
+    record FinalCheck(String phase, String event) {}
 
     /** The state of one operation, which lasts across its retries. */
     private static final class Progress {
@@ -242,7 +253,7 @@ public final class ScriptRunner {
     }
 
     /** Throws if the service is unavailable. */
-    private static Response send(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
+    private Response send(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
         Response response;
         try {
             response = progress.session.send(request, progress.instance++);
@@ -252,13 +263,24 @@ public final class ScriptRunner {
             throw e;
         }
         if (response.isTemporary() && !request.accepts(response.status())) {
-            IOException outage = new IOException(response.toString());
+            IOException outage = failureOf(request, response);
             if (response.status() != TOO_MANY_REQUESTS) {
                 progress.outage = outage;
             }
             throw outage;
         }
         return response;
+    }
+
+    /**
+     * Returns the exception of an ordinary failure. If a retry continues at the failed request, an outage can end at any request of the script, so the
+     * request is not part of the evidence.
+     */
+    IOException failureOf(ScriptRequest request, Response response) {
+        Evidence evidence = script.isDurable || shared.checksEffects
+                ? Evidence.of(Kind.STATUS, response.status())
+                : request.evidenceOf(response);
+        return evidence.attachTo(new IOException(response.toString()));
     }
 
     private void succeeded(ScriptRequest request, Response response, Progress progress) {
@@ -286,6 +308,7 @@ public final class ScriptRunner {
             Mismatch loss = new Mismatch(
                     response + ", although the service had acknowledged "
                             + (write == null || response.isSeeOther() ? "the write" : write.request()) + ".",
+                    request.evidenceOf(response).and(Evidence.of(Direction.MISSING)),
                     request.declaration);
             if (write == null || write.status() != HttpURLConnection.HTTP_ACCEPTED) {
                 if (script.isDurable) {
@@ -306,7 +329,7 @@ public final class ScriptRunner {
         }
         progress.isPending = false;
         progress.mustStartOver = true; // for example, a restart has ended the session of a login
-        return new IOException(response.toString());
+        return failureOf(request, response);
     }
 
     private boolean hasHadFault() {
@@ -348,7 +371,7 @@ public final class ScriptRunner {
             throw mismatch.toAssertion(
                     " The response was still wrong after " + context.patience.toSeconds() + " s without faults.");
         }
-        return new IOException(response.toString());
+        return mismatch.evidence().attachTo(new IOException(response.toString()));
     }
 
     boolean needsFinalCheck() {
@@ -358,11 +381,10 @@ public final class ScriptRunner {
     /**
      * Decides the pending reads, and sends the final requests of each operation whose writes were all acknowledged.
      *
-     * @param event the time of the check, such as "the recovery"
      * @return one error for each final request that succeeded only after an outage
      * @throws IOException if a request has kept failing for the given time
      */
-    List<IOException> checkFinally(String event, Duration limit) throws IOException, InterruptedException {
+    List<IOException> checkFinally(FinalCheck check, Duration limit) throws IOException, InterruptedException {
         List<IOException> errors = new ArrayList<>();
         finalResponses.clear();
         for (Map.Entry<String, Progress> operation : operations.entrySet()) {
@@ -379,11 +401,11 @@ public final class ScriptRunner {
                 }
             });
             if (isAcknowledged && progress.session.hasSaved(script.namesOfOperation)) {
-                String suffix = " The service had acknowledged the writes of " + operation.getKey()
-                        + ", and this request checked them after " + event + ".";
+                String sentence = "The service had acknowledged the writes of " + operation.getKey()
+                        + ", and this request checked them after " + check.event + ".";
                 for (ScriptRequest request : script.finalRequests) {
                     progress.outage = null;
-                    repeat(limit, () -> sendFinal(request, progress, suffix));
+                    repeat(limit, () -> sendFinal(request, progress, check, sentence));
                     Optional.ofNullable(progress.outage).ifPresent(errors::add);
                 }
             }
@@ -391,7 +413,7 @@ public final class ScriptRunner {
         return errors;
     }
 
-    private void sendFinal(ScriptRequest request, Progress progress, String suffix)
+    private void sendFinal(ScriptRequest request, Progress progress, FinalCheck check, String sentence)
             throws IOException, InterruptedException {
         String key = SimThread.simulate(() -> progress.session.keyOf(request));
         Response reused = finalResponses.remove(key);
@@ -405,9 +427,9 @@ public final class ScriptRunner {
             }
             progress.isPending = false;
         } else if (request.isEventual) {
-            throw pending(response, new Mismatch(mismatch.text() + suffix, mismatch.declaration()), progress);
+            throw pending(response, mismatch.in(check.phase, sentence), progress);
         } else {
-            throw mismatch.toAssertion(suffix);
+            throw mismatch.in(check.phase, sentence).toAssertion("");
         }
     }
 

@@ -77,7 +77,7 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
                     .noneMatch(each -> each.step == attempt.step && each.isAcknowledged()));
             record(request, response, attempt);
             if (!attempt.isAcknowledged()) {
-                throw new IOException(response.toString());
+                throw runner.failureOf(request, response);
             } else if (isFirstSuccess && request.check(response, session).isEmpty() && !operation.isRace) {
                 runner.acknowledged(operation.id, attempt.step);
             }

@@ -40,6 +40,7 @@ final class SharedSession {
     final Set<String> adoptedOrigins = new TreeSet<>();
 
     final Dialect dialect;
+    final boolean checksEffects;
 
     /** Is null if the test has opened the script itself. */
     final @Nullable ScriptDefaults defaults;
@@ -48,7 +49,6 @@ final class SharedSession {
     int generation;
 
     private final @Nullable Load load;
-    private final boolean checksEffects;
     private final String id;
     private boolean isLoggingIn;
 
@@ -145,7 +145,7 @@ final class SharedSession {
             } catch (IOException e) {
                 if (!(e.getCause() instanceof ConnectException) || polls == POLLS_MAX) {
                     return Optional.of(
-                            new Mismatch(request + " failed (" + e.getMessage() + ").", request.declaration));
+                            new Mismatch(request + " failed (" + e.getMessage() + ").", request.evidence(), request.declaration));
                 }
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

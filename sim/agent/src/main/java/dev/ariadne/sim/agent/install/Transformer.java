@@ -3,6 +3,7 @@ package dev.ariadne.sim.agent.install;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.probe.DebuggerCalls;
+import dev.ariadne.sim.agent.rewrite.AssertionReports;
 import dev.ariadne.sim.agent.rewrite.CallRewriter;
 import dev.ariadne.sim.agent.rewrite.Hierarchy;
 import dev.ariadne.sim.agent.rewrite.JdkClass;
@@ -68,6 +69,7 @@ final class Transformer implements ClassFileTransformer {
         var unused = JdkClass.rewrite(atomic, rules, hierarchy, "java/util/concurrent/atomic/AtomicBoolean", true);
         cache.warmUp(timer, rules, hierarchy, new SharedRewriter("java/util/Timer", timer, true));
         rewriteShared("java/util/Timer", timer, true);
+        var unusedReports = AssertionReports.addTo(timer);
         isShared(ClassLoader.getSystemClassLoader(), "java/util/Timer");
         References.toCallsOf(new ClassReader(timer), rules, Journal.DIRECT);
         rules.matched.clear();
@@ -79,7 +81,7 @@ final class Transformer implements ClassFileTransformer {
         if (!isShared(loaded.getClassLoader(), type)) {
             return false;
         }
-        if (Thread.class.isAssignableFrom(loaded) || rules.concerns(type)) {
+        if (Thread.class.isAssignableFrom(loaded) || rules.concerns(type) || AssertionReports.concerns(type)) {
             return true;
         }
         try (InputStream in = loaded.getResourceAsStream("/" + type + ".class")) {
@@ -167,6 +169,9 @@ final class Transformer implements ClassFileTransformer {
                         hierarchy,
                         new SharedRewriter(type, file, isLoaded))
                 .file();
+        if (AssertionReports.concerns(type)) {
+            return AssertionReports.addTo(rewritten.length == 0 ? file : rewritten);
+        }
         return rewritten.length == 0 ? null : rewritten;
     }
 

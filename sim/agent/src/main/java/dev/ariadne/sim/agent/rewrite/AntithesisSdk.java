@@ -43,36 +43,12 @@ final class AntithesisSdk extends ClassVisitor {
             body.visitInsn(Opcodes.LRETURN);
         } else {
             body.visitLdcInsn(name);
-            loadArgumentArray(body, Type.getArgumentTypes(descriptor));
+            ArgumentArray.load(body, Type.getArgumentTypes(descriptor));
             Rules.hook("AntithesisHooks.call").emitCall(body, "(Ljava/lang/String;[Ljava/lang/Object;)V");
             body.visitInsn(Opcodes.RETURN);
         }
         body.visitMaxs(0, Type.getArgumentsAndReturnSizes(descriptor) >> 2);
         body.visitEnd();
         return null;
-    }
-
-    /** Pushes an array of the method's arguments. Primitives other than boolean and int, which the SDK does not use, become null. */
-    private static void loadArgumentArray(MethodVisitor body, Type[] arguments) {
-        body.visitLdcInsn(arguments.length);
-        body.visitTypeInsn(Opcodes.ANEWARRAY, "java/lang/Object");
-        int slot = 0;
-        for (int i = 0; i < arguments.length; i++) {
-            body.visitInsn(Opcodes.DUP);
-            body.visitLdcInsn(i);
-            switch (arguments[i].getSort()) {
-                case Type.OBJECT, Type.ARRAY -> body.visitVarInsn(Opcodes.ALOAD, slot);
-                case Type.BOOLEAN -> loadBoxed(body, slot, "java/lang/Boolean", "Z");
-                case Type.INT -> loadBoxed(body, slot, "java/lang/Integer", "I");
-                default -> body.visitInsn(Opcodes.ACONST_NULL);
-            }
-            body.visitInsn(Opcodes.AASTORE);
-            slot += arguments[i].getSize();
-        }
-    }
-
-    private static void loadBoxed(MethodVisitor body, int slot, String box, String primitive) {
-        body.visitVarInsn(Opcodes.ILOAD, slot);
-        body.visitMethodInsn(Opcodes.INVOKESTATIC, box, "valueOf", "(" + primitive + ")L" + box + ";", false);
     }
 }
