@@ -46,12 +46,11 @@ record DestinationRule(Script script, SharedSession shared, HttpSession session)
                 && (isLoginPage
                         || shared.faultsAreActive()
                         || (Redirects.isNotice(response.uri(), response.body()) && shared.mayStillRecover()));
-        if (!passes || isOutage || request.isLogin || shared.isStrict()) {
+        if (!passes || isOutage || request.isLogin) {
             return response.diverted(reason, !isLoginPage);
         }
-        SharedSession.warn(request + " was redirected to " + Redirects.pathOf(response.uri())
-                + ", and counted as a success. " + reason);
-        return response;
+        String doubt = request + " was redirected to " + Redirects.pathOf(response.uri()) + ", and counted as a success. " + reason;
+        return shared.reportDoubt(doubt) ? response : response.diverted(reason, !isLoginPage);
     }
 
     private boolean isUnusuallyRedirected(ScriptRequest request) {

@@ -129,13 +129,16 @@ final class HttpSession implements SessionValues {
     public Optional<JsonElement> jsonOf(Response response) {
         // Some services prefix their JSON, so that a browser cannot run it as a script.
         Optional<JsonElement> strict = StrictJson.parse(response.body().replaceFirst("^\\)]}',?\n", ""));
-        if (strict.isPresent() || (shared.isStrict() && shared.dialect.validatesJson())) {
+        if (strict.isPresent()) {
             return strict;
         }
         Optional<JsonElement> lenient = StrictJson.parse(response.body(), Strictness.LENIENT)
                 .filter(value -> value.isJsonObject() || value.isJsonArray());
-        lenient.ifPresent(any -> SharedSession.warn(
-                "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response."));
+        String doubt = "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response.";
+        if (shared.dialect.validatesJson()) {
+            return lenient.filter(any -> shared.reportDoubt(doubt));
+        }
+        lenient.ifPresent(any -> SharedSession.warn(doubt));
         return lenient;
     }
 

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.workload.http;
 
-import dev.ariadne.sim.check.Policy;
+import dev.ariadne.sim.check.Observation.Certainty;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
@@ -77,11 +77,20 @@ final class SharedSession {
         }
     }
 
-    /** Returns whether a guess may reject a response. Otherwise the guess only warns, because the service may be correct. */
-    boolean isStrict() {
-        return !logins.isEmpty()
-                || checksEffects
-                || (load != null && load.harness().alarms().policy().is(Policy.Mode.STRICT));
+    /**
+     * Reports a response that is probably wrong, although the service may be correct. If the run tolerates that doubt, this method warns and returns
+     * true. Otherwise the caller must reject the response, so that the failure shows it.
+     */
+    boolean reportDoubt(String warning) {
+        // A login and the check of effects both rely on every acknowledgement.
+        Certainty certainty = logins.isEmpty() && !checksEffects ? Certainty.DOUBTFUL : Certainty.CERTAIN;
+        boolean isTolerated = load == null
+                ? certainty == Certainty.DOUBTFUL
+                : load.harness().alarms().policy().tolerates(certainty);
+        if (isTolerated) {
+            warn(warning);
+        }
+        return isTolerated;
     }
 
     boolean faultsAreActive() {
