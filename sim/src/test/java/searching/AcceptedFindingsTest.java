@@ -149,7 +149,7 @@ class AcceptedFindingsTest {
         Path file = top.resolve(AcceptedFile.NAME);
         assertThat(file).content().contains("left").doesNotContain("-*", "bad");
         assertThat(failures).singleElement().asString().contains("even that of a new bug");
-        String line = Launches.find("write '(.*-\\*)'", failures.get(0));
+        String line = Launches.find("write '(.*-\\* in=\\S+)'", failures.get(0));
 
         Files.writeString(file, line + " after-faults");
         assertThat(job("operations", "vary", "accept=true")).hasSize(1);
@@ -203,7 +203,7 @@ class AcceptedFindingsTest {
     @Test
     void entry_that_no_longer_occurs_is_reported() throws IOException {
         assertThat(job("operations", "lose repeat", "accept=true")).isEmpty();
-        String id = Launches.find("(\\S+)  # .*lost", Files.readString(top.resolve(AcceptedFile.NAME)));
+        String id = Launches.find("(\\S+) in=\\S+  # .*lost", Files.readString(top.resolve(AcceptedFile.NAME)));
 
         assertThat(job("operations", "repeat")).isEmpty();
         assertThat(SAMPLES.summary("operations"))

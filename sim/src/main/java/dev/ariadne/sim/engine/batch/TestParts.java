@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.io.Files;
+import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -149,11 +150,39 @@ public final class TestParts {
                 .orElse(file);
         replay(
                 plan.seed(),
-                plan,
+                exposingOtherBugs(plan),
                 Long.toString(plan.seed()),
                 replay.with(SimOption.PLAN, file),
                 Optional.of(copy),
                 /* isRequested= */ true);
+    }
+
+    /**
+     * A knob of version 0.6.0 lets a run continue past any bug with the wording of an accepted one. If a plan passes only for that reason, this method
+     * returns a plan that fails with the other bug. A plan that fails stays as it is, so that it keeps its hash.
+     */
+    private Plan exposingOtherBugs(Plan plan) {
+        if (!plan.knobs().containsValue(KnownFindings.ACCEPTED)) {
+            return plan;
+        }
+        Acceptance acceptance = Acceptance.ofReplay(runner, options, SavedPlans.withoutSavedKnobs(plan));
+        if (acceptance.isEmpty()) {
+            return plan;
+        }
+        if (!warmed(plan.seed(), plan, () -> runner.run(plan.seed(), plan)).later().hasPassed()) {
+            return plan;
+        }
+        RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, RunSpec.replaying(plan), Trace::new)).later();
+        return run.hasPassed() || acceptance.acceptsFailureOf(run) ? plan : withKnownFindingsOf(run, plan);
+    }
+
+    private static Plan withKnownFindingsOf(RunResult run, Plan plan) {
+        if (!(run instanceof Ended)) {
+            return plan;
+        }
+        return new RunSpec(plan, new Branch.Replay())
+                .withKnobs(RunSpec.replaying(run.plan()).known().knobs())
+                .given();
     }
 
     private void replayResource(String name) {
@@ -174,11 +203,7 @@ public final class TestParts {
                         + run.headline());
                 return;
             }
-            if (run instanceof Ended) {
-                plan = new RunSpec(plan, new Branch.Replay())
-                        .withKnobs(RunSpec.replaying(run.plan()).known().knobs())
-                        .given();
-            }
+            plan = withKnownFindingsOf(run, plan);
         }
         replay(
                 plan.seed(),
