@@ -61,7 +61,8 @@ class EvidencePairsTest {
             sim.server("shop", () -> {
                         HttpServer server = HttpServer.create(new InetSocketAddress(80), 0);
                         server.createContext("/", exchange -> {
-                            String reply = replies.apply(exchange.getRequestURI().getPath());
+                            String reply =
+                                    replies.apply(exchange.getRequestURI().getPath());
                             byte[] body = reply.substring(3).getBytes(StandardCharsets.UTF_8);
                             exchange.sendResponseHeaders(Integer.parseInt(reply.substring(0, 3)), body.length);
                             exchange.getResponseBody().write(body);
@@ -73,7 +74,10 @@ class EvidencePairsTest {
         }
 
         private static HttpScript finalRead() {
-            return HttpScript.to("http://shop").put("/orders/{id}", "{}").afterRecovery().get("/stored/{id}");
+            return HttpScript.to("http://shop")
+                    .put("/orders/{id}", "{}")
+                    .afterRecovery()
+                    .get("/stored/{id}");
         }
 
         @SimTest(seeds = 2)
@@ -111,7 +115,8 @@ class EvidencePairsTest {
         @SimTest(seeds = 2)
         void total_too_low_or_too_high(Sim sim) {
             run(sim);
-            assertThat(result(sim, 100.0, 99.0 - sim.seed(), 101.0 + sim.seed())).isCloseTo(100, within(0.01));
+            assertThat(result(sim, 100.0, 99.0 - sim.seed(), 101.0 + sim.seed()))
+                    .isCloseTo(100, within(0.01));
         }
 
         @SimTest(seeds = 2)
@@ -203,7 +208,8 @@ class EvidencePairsTest {
         String project = "top=" + top;
         assertThat(SAMPLES.failures(sample, "shrink=0", project, "accept=true")).isEmpty();
         assertThat(SAMPLES.summary(sample)).contains("Added ");
-        assertThat(SAMPLES.failures(sample, "shrink=0", project, "seeds=11..13")).isEmpty();
+        assertThat(SAMPLES.failures(sample, "shrink=0", project, "seeds=11..13"))
+                .isEmpty();
 
         System.setProperty(IS_NEW, "true");
         assertThat(SAMPLES.failures(sample, "shrink=0", project, "failures=1"))

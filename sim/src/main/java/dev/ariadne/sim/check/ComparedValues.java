@@ -45,8 +45,9 @@ final class ComparedValues {
                     : null;
             return wrapper == null
                     ? Optional.empty()
-                    : Optional.of(String.valueOf(
-                            wrapper.getClass().getMethod("getStringRepresentation").invoke(wrapper)));
+                    : Optional.of(String.valueOf(wrapper.getClass()
+                            .getMethod("getStringRepresentation")
+                            .invoke(wrapper)));
         } catch (ReflectiveOperationException inaccessible) {
             return Optional.empty();
         }

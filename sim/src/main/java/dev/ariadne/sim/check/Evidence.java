@@ -78,7 +78,7 @@ public record Evidence(List<Fact> facts) {
 
     /**
      * Returns the text from which a failure's ID is computed. The evidence of Ariadne's own checks replaces the wording. For a user's exception, the
-     * wording remains, because only its message may say what is wrong.
+     * wording remains, because the message may be the only description of the problem.
      */
     public static String identify(Throwable failure, String wording) {
         Optional<Evidence> own = attachedTo(failure);
@@ -88,7 +88,10 @@ public record Evidence(List<Fact> facts) {
             return identify(failure.getCause(), wording);
         }
         Throwable root = Wording.rootOf(failure);
-        return wording + attachedTo(root).orElseGet(() -> ComparedValues.evidenceOf(root)).text();
+        return wording
+                + attachedTo(root)
+                        .orElseGet(() -> ComparedValues.evidenceOf(root))
+                        .text();
     }
 
     private static Optional<Evidence> attachedTo(Throwable thrown) {

@@ -276,7 +276,9 @@ public final class Verdict {
     private void addQuestion(OfCheck seen, Moment now) {
         GenericCheck check = seen.check();
         if (isHeard(check, now.policy) && !now.policy.ignores(check.title, seen.detail())) {
-            questions.putIfAbsent(check + Evidence.identify(seen.alarm(), Wording.of(seen.alarm())), passed(Kind.QUESTION, seen, now));
+            questions.putIfAbsent(
+                    check + Evidence.identify(seen.alarm(), Wording.of(seen.alarm())),
+                    passed(Kind.QUESTION, seen, now));
         }
     }
 

@@ -46,7 +46,8 @@ final class Differences {
         ImmutableListMultimap<String, Case> byHeadline = Multimaps.index(cases, this::headline);
         // The first case of a headline stands for all of them. A case with other evidence may show another bug.
         Stream<List<Case>> further = Multimaps.asMap(Multimaps.index(cases, this::evidenceOf)).values().stream()
-                .filter(group -> !group.contains(byHeadline.get(headline(group.get(0))).get(0)));
+                .filter(group ->
+                        !group.contains(byHeadline.get(headline(group.get(0))).get(0)));
         return Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
                 .map(this::describe)
                 .toList();

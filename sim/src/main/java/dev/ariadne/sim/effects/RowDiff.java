@@ -58,7 +58,10 @@ final class RowDiff {
                                     row.table() + "." + column,
                                     row.valueOf(column),
                                     other.valueOf(column),
-                                    evidenceOf(row.table(), column, Direction.ofValues(other.valueOf(column), row.valueOf(column)))))),
+                                    evidenceOf(
+                                            row.table(),
+                                            column,
+                                            Direction.ofValues(other.valueOf(column), row.valueOf(column)))))),
                     () -> addCounts(
                             row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
             changed.ifPresent(added::remove);
@@ -88,7 +91,9 @@ final class RowDiff {
     }
 
     private static Evidence evidenceOf(String table, String column, Direction direction) {
-        return Evidence.of(Evidence.Kind.TABLE, table).and(Evidence.Kind.COLUMN, column).and(Evidence.of(direction));
+        return Evidence.of(Evidence.Kind.TABLE, table)
+                .and(Evidence.Kind.COLUMN, column)
+                .and(Evidence.of(direction));
     }
 
     /** Returns the tables, the columns and the directions of the differences, regardless of how many rows have them. */

@@ -141,7 +141,8 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         OutputFolder folder = new OutputFolder(
                 JupiterIds.className(node.getUniqueId(), type()) + "." + method().getName() + invocations);
         return folder.inPackage(
-                type().getPackageName(), options().get(SimOption.TOP).map(Path::of).orElse(folder.base()));
+                type().getPackageName(),
+                options().get(SimOption.TOP).map(Path::of).orElse(folder.base()));
     }
 
     /** Returns the error for a mistake in the test's declaration. */

@@ -169,10 +169,13 @@ public final class TestParts {
         if (acceptance.isEmpty()) {
             return plan;
         }
-        if (!warmed(plan.seed(), plan, () -> runner.run(plan.seed(), plan)).later().hasPassed()) {
+        if (!warmed(plan.seed(), plan, () -> runner.run(plan.seed(), plan))
+                .later()
+                .hasPassed()) {
             return plan;
         }
-        RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, RunSpec.replaying(plan), Trace::new)).later();
+        RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, RunSpec.replaying(plan), Trace::new))
+                .later();
         return run.hasPassed() || acceptance.acceptsFailureOf(run) ? plan : withKnownFindingsOf(run, plan);
     }
 

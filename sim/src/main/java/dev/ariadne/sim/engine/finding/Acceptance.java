@@ -52,7 +52,8 @@ public final class Acceptance {
 
     /** The finding that a plan has shown must not occur again, even if it is still in the file. */
     public static Acceptance ofReplay(Runner runner, Options options, Plan plan) {
-        return new Acceptance(runner, options, /* acceptsAll= */ false, FindingId.of(plan).orElse(null));
+        return new Acceptance(
+                runner, options, /* acceptsAll= */ false, FindingId.of(plan).orElse(null));
     }
 
     private Acceptance(Runner runner, Options options, boolean acceptsAll, @Nullable FindingId replayed) {
@@ -64,7 +65,8 @@ public final class Acceptance {
         if (runner.isUsersTest()) {
             entries.addAll(new AcceptedFile(top).findings());
         }
-        entries.removeIf(entry -> !entry.test().equals(test) || (entry.scope() != null && !scope.equals(entry.scope())));
+        entries.removeIf(
+                entry -> !entry.test().equals(test) || (entry.scope() != null && !scope.equals(entry.scope())));
         if (replayed != null) {
             entries.removeIf(entry -> entry.id().equals(replayed) || entry.id().equals(replayed.withAnyEvidence()));
         }
@@ -135,8 +137,7 @@ public final class Acceptance {
     public boolean isComplete(RunResult run) {
         return run.hasPassed()
                 || (!isEmpty()
-                        && Occurrence.failuresOf(run).stream()
-                                .anyMatch(each -> has(each, Qualifier.ENDS_EVERY_RUN)));
+                        && Occurrence.failuresOf(run).stream().anyMatch(each -> has(each, Qualifier.ENDS_EVERY_RUN)));
     }
 
     public boolean acceptsFailureOf(RunResult run) {
@@ -163,8 +164,7 @@ public final class Acceptance {
             } else if (occurrence.passed() != null) {
                 occurrence.knob().ifPresent(knob -> knobs.replace(knob, "true", KnownFindings.ACCEPTED));
             } else {
-                knobOf(run, idOf(occurrence))
-                        .ifPresent(knob -> knobs.putIfAbsent(knob, KnownFindings.ACCEPTED));
+                knobOf(run, idOf(occurrence)).ifPresent(knob -> knobs.putIfAbsent(knob, KnownFindings.ACCEPTED));
             }
         }
         return knobs.equals(spec.given().knobs()) ? Optional.empty() : Optional.of(spec.withKnobs(knobs));
@@ -213,7 +213,8 @@ public final class Acceptance {
         if (!acceptsAll || accepted.isEmpty()) {
             return imprecise.stream()
                     .map(entry -> "The entry " + entry.id() + " in " + AcceptedFile.NAME
-                            + " is imprecise, so it can also accept another bug. Refine it with " + SimOption.ACCEPT + ".")
+                            + " is imprecise, so it can also accept another bug. Refine it with " + SimOption.ACCEPT
+                            + ".")
                     .toList();
         }
         AcceptedFile.update(top, file -> {
@@ -224,7 +225,8 @@ public final class Acceptance {
             file.removeFindings(imprecise);
         });
         List<String> lines = new ArrayList<>();
-        long added = accepted.stream().filter(each -> !named.containsKey(each.id)).count();
+        long added =
+                accepted.stream().filter(each -> !named.containsKey(each.id)).count();
         if (added > 0) {
             lines.add("Added " + Quantities.count(added, "finding") + " to " + AcceptedFile.NAME);
         }

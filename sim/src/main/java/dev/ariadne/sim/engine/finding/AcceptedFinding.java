@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param scope the module and the package of the test, or null for an entry in the format of version 0.6.0. Such an entry applies to every test with
  *     its name, and its ID may be a {@linkplain FindingId#ofWording hash of the wording}.
  */
-record AcceptedFinding(String test, FindingId id, Set<Qualifier> qualifiers, @Nullable String scope) {
+record AcceptedFinding(
+        String test,
+        FindingId id,
+        Set<Qualifier> qualifiers,
+        @Nullable String scope) {
     private static final String SCOPE = "in=";
 
     /** The regular expression for the text that follows the word {@code finding}. */

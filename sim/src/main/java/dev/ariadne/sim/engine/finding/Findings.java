@@ -146,9 +146,11 @@ public final class Findings {
 
     /** Saves the findings that {@code -Dsim.accept} can accept, and returns the lines that the summary has about the file. */
     public List<String> saveAccepted() {
-        return acceptance.save(of(Severity.ACCEPTED).stream()
-                .filter(finding -> !finding.id.isWildcard() && !isUnsaved(finding))
-                .toList(), entries);
+        return acceptance.save(
+                of(Severity.ACCEPTED).stream()
+                        .filter(finding -> !finding.id.isWildcard() && !isUnsaved(finding))
+                        .toList(),
+                entries);
     }
 
     /** Returns whether {@code -Dsim.accept} omits a finding, because its check has too many different messages. */
@@ -174,6 +176,8 @@ public final class Findings {
 
     /** Returns the accepted findings that no run has shown. */
     public Set<FindingId> stale() {
-        return Sets.difference(acceptance.entries(), entries.values().stream().map(AcceptedFinding::id).collect(Collectors.toSet()));
+        return Sets.difference(
+                acceptance.entries(),
+                entries.values().stream().map(AcceptedFinding::id).collect(Collectors.toSet()));
     }
 }

@@ -27,7 +27,11 @@ import org.jspecify.annotations.Nullable;
  * @param followsFault whether the run has stalls, or a planned fault before this occurrence
  */
 public record Occurrence(
-        FindingId id, FindingId idOfWording, SeedFailure failure, @Nullable PassedFinding passed, boolean followsFault) {
+        FindingId id,
+        FindingId idOfWording,
+        SeedFailure failure,
+        @Nullable PassedFinding passed,
+        boolean followsFault) {
     private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.){2,}(?=[A-Z])");
 
     /** Returns the occurrences of a run, beginning with its failure. */

@@ -57,7 +57,9 @@ public record FindingId(String place, String evidence) {
                 && Wording.rootOf(failure.where()) instanceof AssertionError swallowed
                 && !(swallowed instanceof Alarm)) {
             // An assertion is the same finding whether it has ended a thread, or has made a generic check fail.
-            return of(new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed), identify);
+            return of(
+                    new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed),
+                    identify);
         }
         List<StackTraceElement> frames = FailureKind.location(failure);
         boolean isInHelper = frames.size() > 1 && linesOf(frames.get(0)).size() <= HELPER_LINES_MAX;
@@ -70,10 +72,7 @@ public record FindingId(String place, String evidence) {
                         .map(FindingId::statementAt)
                         .collect(Collectors.joining(" from "));
         if (place.isEmpty() && failure.where() instanceof Alarm) {
-            place = Splitter.on(' ')
-                    .splitToStream(wording)
-                    .limit(OPENING_WORDS)
-                    .collect(Collectors.joining(" "));
+            place = Splitter.on(' ').splitToStream(wording).limit(OPENING_WORDS).collect(Collectors.joining(" "));
         }
         String evidence = identify.apply(FailureKind.firstOfGroup(failure.where()), wording);
         return new FindingId(hash(kind.title() + " " + place, 6), hash(evidence, 4));

@@ -49,7 +49,8 @@ record DestinationRule(Script script, SharedSession shared, HttpSession session)
         if (!passes || isOutage || request.isLogin) {
             return response.diverted(reason, !isLoginPage);
         }
-        String doubt = request + " was redirected to " + Redirects.pathOf(response.uri()) + ", and counted as a success. " + reason;
+        String doubt = request + " was redirected to " + Redirects.pathOf(response.uri())
+                + ", and counted as a success. " + reason;
         return shared.reportDoubt(doubt) ? response : response.diverted(reason, !isLoginPage);
     }
 

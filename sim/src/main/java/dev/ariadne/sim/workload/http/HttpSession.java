@@ -134,7 +134,8 @@ final class HttpSession implements SessionValues {
         }
         Optional<JsonElement> lenient = StrictJson.parse(response.body(), Strictness.LENIENT)
                 .filter(value -> value.isJsonObject() || value.isJsonArray());
-        String doubt = "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response.";
+        String doubt =
+                "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response.";
         if (shared.dialect.validatesJson()) {
             return lenient.filter(any -> shared.reportDoubt(doubt));
         }

@@ -106,7 +106,9 @@ public final class ScriptBuilder {
                 "expect",
                 (response, session) -> unless(
                         session.placeholders().count(text, response.body()) > 0,
-                        "does not contain \"" + session.fill(text) + "\"", text, Evidence.of(Direction.MISSING)));
+                        "does not contain \"" + session.fill(text) + "\"",
+                        text,
+                        Evidence.of(Direction.MISSING)));
     }
 
     public void expectCount(String text, int count) {
@@ -122,7 +124,9 @@ public final class ScriptBuilder {
             return unless(
                     actual == count,
                     "contains \"" + session.fill(text) + "\" " + (actual == 1 ? "once" : actual + " times")
-                            + " instead of " + count, text, Evidence.of(Direction.ofCounts(actual, count)));
+                            + " instead of " + count,
+                    text,
+                    Evidence.of(Direction.ofCounts(actual, count)));
         });
     }
 
@@ -132,7 +136,8 @@ public final class ScriptBuilder {
         check("expectJson", (response, session) -> {
             Optional<JsonElement> document = session.jsonOf(response);
             if (document.isEmpty()) {
-                return Optional.of(new Flaw("has no value at " + pointer + ", because it is not valid JSON", Evidence.NONE));
+                return Optional.of(
+                        new Flaw("has no value at " + pointer + ", because it is not valid JSON", Evidence.NONE));
             }
             Optional<JsonElement> actual = StrictJson.at(document.get(), pointer);
             Optional<JsonElement> literal = session.placeholders().jsonLiteral(value);
@@ -146,7 +151,9 @@ public final class ScriptBuilder {
             return unless(
                     isEqual,
                     "has " + actual.map(Object::toString).orElse("no value") + " at " + pointer + " instead of "
-                            + literal.map(Object::toString).orElse("\"" + text + "\""), pointer, differenceOf(actual, literal.orElse(new JsonPrimitive(text)), text.equals(value)));
+                            + literal.map(Object::toString).orElse("\"" + text + "\""),
+                    pointer,
+                    differenceOf(actual, literal.orElse(new JsonPrimitive(text)), text.equals(value)));
         });
     }
 

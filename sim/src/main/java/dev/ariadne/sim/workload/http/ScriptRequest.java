@@ -97,10 +97,12 @@ final class ScriptRequest {
         } else if (!accepts(response.status())) {
             String allowed =
                     statuses.isEmpty() ? "from 200 to 299" : Joiner.on(" or ").join(statuses);
-            return Optional.of(new Mismatch(response + ", but the status must be " + allowed + ".", evidenceOf(response), declaration));
+            return Optional.of(new Mismatch(
+                    response + ", but the status must be " + allowed + ".", evidenceOf(response), declaration));
         }
         for (Check check : checks) {
-            Flaw flaw = SimThread.simulate(() -> check.flaw.apply(response, session)).orElse(null);
+            Flaw flaw = SimThread.simulate(() -> check.flaw.apply(response, session))
+                    .orElse(null);
             if (flaw != null) {
                 // A correct service may return any of the accepted statuses, so the status is not part of the evidence.
                 return Optional.of(new Mismatch(

@@ -153,8 +153,8 @@ final class SharedSession {
                 }
             } catch (IOException e) {
                 if (!(e.getCause() instanceof ConnectException) || polls == POLLS_MAX) {
-                    return Optional.of(
-                            new Mismatch(request + " failed (" + e.getMessage() + ").", request.evidence(), request.declaration));
+                    return Optional.of(new Mismatch(
+                            request + " failed (" + e.getMessage() + ").", request.evidence(), request.declaration));
                 }
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

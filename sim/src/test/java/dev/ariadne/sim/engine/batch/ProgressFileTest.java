@@ -20,7 +20,8 @@ class ProgressFileTest {
     Path folder;
 
     private ProgressFile fileOf(String scope) {
-        Options options = new Options(name -> Optional.of(folder.toString()).filter(any -> name.equals("sim.progress")));
+        Options options =
+                new Options(name -> Optional.of(folder.toString()).filter(any -> name.equals("sim.progress")));
         return Objects.requireNonNull(ProgressFile.of(options, "CartTest.adds", scope));
     }
 
