@@ -47,6 +47,10 @@ public record Policy(
         return new Policy(plus(modes, mode), requested, accepted, ignoredTexts, known);
     }
 
+    public Policy without(Mode mode) {
+        return new Policy(minus(modes, mode), requested, accepted, ignoredTexts, known);
+    }
+
     public Policy failingOn(GenericCheck check) {
         return new Policy(modes, plus(requested, check), minus(accepted, check), ignoredTexts, known);
     }

@@ -25,6 +25,11 @@ public final class EffectsCheck {
     private final List<Operation> priming;
     private final Specification specification;
 
+    /** The common data and the number of events that precede this check, because its run has learned the effects itself. */
+    private final Counts earlierCommon;
+
+    private final long earlierEvents;
+
     /**
      * The verdict of a run.
      *
@@ -46,6 +51,18 @@ public final class EffectsCheck {
         Masks masks = learned.masks.copy();
         masks.hideValuesOfRun(learned.primed, observer.share(learned.sharedRows));
         specification = new Specification(settings, learned, masks);
+        earlierCommon = Counts.NONE;
+        earlierEvents = 0;
+    }
+
+    /** Continues the run of a {@link Learner}, whose shared rows already have their names. */
+    EffectsCheck(Specification specification, Service service, Observer observer, Counts earlierCommon) {
+        this.specification = specification;
+        this.service = service;
+        this.observer = observer;
+        this.earlierCommon = earlierCommon;
+        earlierEvents = service.events();
+        priming = List.of();
     }
 
     /** Returns whether a retry says that its request has taken effect. A server error says nothing, even if each repetition gets one. */
@@ -71,7 +88,7 @@ public final class EffectsCheck {
     public Result finish(List<Operation> ofLoad, Duration spare) {
         List<Operation> operations =
                 Stream.concat(ofLoad.stream(), priming.stream()).toList();
-        long idleEvents = service.events() / IDLE_EVENTS_ONE_IN;
+        long idleEvents = (service.events() - earlierEvents) / IDLE_EVENTS_ONE_IN;
         retry(operations.stream()
                 .filter(each ->
                         !each.isRace && (each.tail.size() < 2 || !isSettled(each.tail.get(each.tail.size() - 1)))));
@@ -105,7 +122,7 @@ public final class EffectsCheck {
     private Comparison awaitCleanData(List<Operation> operations, Duration limit) {
         Duration waited = Duration.ZERO;
         while (true) {
-            Comparison comparison = new Comparison(specification, operations, observer.snapshot(), Counts.NONE);
+            Comparison comparison = new Comparison(specification, operations, observer.snapshot(), earlierCommon);
             if (comparison.isClean() || waited.compareTo(limit) >= 0) {
                 return comparison;
             }

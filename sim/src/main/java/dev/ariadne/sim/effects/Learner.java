@@ -33,9 +33,15 @@ public final class Learner {
 
     private static final long SERIES_EVENTS_MAX = 40_000;
 
+    private static final List<Trial.Pace> FIRST_PACES = List.of(Trial.Pace.NO_PAUSE, Trial.Pace.PAUSE_BEFORE_EACH);
+
     private final Settings settings;
     private final Service service;
     private final Observer observer;
+
+    /** Whether the result serves only the races of the same run, which have neither a restart nor many operations. */
+    private final boolean isForRaces;
+
     private final Learned learned = new Learned();
     private final Masks unlearnedMasks = new Masks();
 
@@ -44,8 +50,10 @@ public final class Learner {
 
     private final Set<String> changedMeanwhile = new TreeSet<>();
     private Counts common = Counts.NONE;
+    private int passes;
 
-    private Learner(Settings settings, Service service) {
+    private Learner(Settings settings, Service service, boolean isForRaces) {
+        this.isForRaces = isForRaces;
         this.settings = settings;
         this.service = service;
         observer = new Observer(settings, service);
@@ -53,7 +61,20 @@ public final class Learner {
 
     /** @throws IllegalStateException with the remedy, if the effects cannot be learned */
     public static Learned learn(Settings settings, Service service) {
-        return new Learner(settings, service).learn();
+        return new Learner(settings, service, /* isForRaces= */ false).learn();
+    }
+
+    /**
+     * Learns the effects that races need, and returns the check for the further operations of the same run.
+     *
+     * @throws IllegalStateException with the remedy, if the effects cannot be learned
+     */
+    public static EffectsCheck learnForRaces(Settings settings, Service service) {
+        Learner learner = new Learner(settings, service, /* isForRaces= */ true);
+        Learned learned = learner.learn();
+        learner.idle(learned.commonWait);
+        return new EffectsCheck(
+                new Specification(settings, learned, learned.masks.copy()), service, learner.observer, learner.common);
     }
 
     private Learned learn() {
@@ -73,7 +94,7 @@ public final class Learner {
         }
         observer.prime(); // fails if the trials have used up a stock
         learned.complete(settings, changedMeanwhile);
-        if (learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
+        if (!isForRaces && learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
             checkLongSeries();
         }
         return learned;
@@ -142,12 +163,10 @@ public final class Learner {
     /** Returns false if a change of the common data has come too late for its trial. */
     private boolean runPasses() {
         learned.trials.clear();
+        passes = 0;
         changedMeanwhile.clear();
         takeChanges();
-        runAndSettle(
-                Orders.all(settings.requests(), step -> false),
-                List.of(Trial.Pace.NO_PAUSE, Trial.Pace.PAUSE_BEFORE_EACH),
-                Duration.ofSeconds(1));
+        runAndSettle(Orders.all(settings.requests(), step -> false), FIRST_PACES, Duration.ofSeconds(1));
         if (!latePlaces().isEmpty()) {
             return false;
         }
@@ -166,25 +185,30 @@ public final class Learner {
             return false;
         }
         List<List<Integer>> orders = Lists.reverse(Orders.all(settings.requests(), sofar::accumulates));
+        Set<String> ofRestart = isForRaces ? Set.of() : restart();
+        runAndSettle(orders, laterPaces(), Duration.ofSeconds(3));
+        boolean isComplete = latePlaces().isEmpty();
+        changedMeanwhile.addAll(ofRestart);
+        return isComplete;
+    }
 
-        // A restart shows the values that depend on the process.
+    /** A restart shows the values that depend on the process. Returns the places of the common data that it has changed. */
+    private Set<String> restart() {
         service.restart();
         service.idle(learned.watched); // the new process may have to wait for a lease of the old one
         Snapshot restarted = observer.snapshot();
         learned.trials.forEach(
                 trial -> learned.masks.hideChangesOfRestart(trial.rows, restarted.rowsOf(trial.operation)));
-        Set<String> ofRestart = compared(takeChanges()).places();
+        Set<String> changed = compared(takeChanges()).places();
         observer.prime();
         service.idle(learned.commonWait);
         takeChanges();
+        return changed;
+    }
+
+    private List<Trial.Pace> laterPaces() {
         boolean isSynchronous = learned.delay.isZero() && learned.commonWait.equals(WAIT_MIN);
-        runAndSettle(
-                orders,
-                isSynchronous ? List.of(Trial.Pace.PAUSE_BEFORE_EACH) : List.of(Trial.Pace.values()),
-                Duration.ofSeconds(3));
-        boolean isComplete = latePlaces().isEmpty();
-        changedMeanwhile.addAll(ofRestart);
-        return isComplete;
+        return isSynchronous ? List.of(Trial.Pace.PAUSE_BEFORE_EACH) : List.of(Trial.Pace.values());
     }
 
     private void runAndSettle(List<List<Integer>> orders, List<Trial.Pace> paces, Duration margin) {
@@ -208,6 +232,9 @@ public final class Learner {
             orders.forEach(order -> trials.add(new Trial(service.newOperation(), order, pace)));
         }
         learned.trials.addAll(trials);
+        int earlierPasses = passes++;
+        double parts = trials.stream().mapToInt(trial -> pace.split(trial.order).size()).sum();
+        int partsSent = 0;
         for (int part = 0; ; part++) {
             int sent = part;
             trials.removeIf(trial -> pace.split(trial.order).size() <= sent);
@@ -218,6 +245,7 @@ public final class Learner {
             }
             for (Trial trial : trials) {
                 service.send(trial.operation, pace.split(trial.order).get(part));
+                service.hasLearned((earlierPasses + ++partsSent / parts) / (FIRST_PACES.size() + laterPaces().size()));
                 if (watchesCommon) {
                     service.idle(learned.commonWait);
                     trial.common = trial.common.plus(takeChanges());

@@ -1,12 +1,15 @@
 package dev.ariadne.sim.effects;
 
-import static com.google.common.base.Preconditions.checkState;
-
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Takes the snapshots of one run, and establishes its shared rows. */
@@ -29,10 +32,14 @@ final class Observer {
     }
 
     Snapshot snapshot() {
+        return whenReadable(() -> new Snapshot(reader, sharedRows));
+    }
+
+    private <T> T whenReadable(Supplier<T> reading) {
         reader.operationsByUuid.putAll(service.idsByUuid());
         for (int attempt = 1; ; attempt++) {
             try {
-                return new Snapshot(reader, sharedRows);
+                return reading.get();
             } catch (IllegalStateException e) {
                 if (attempt == ATTEMPTS) {
                     throw e;
@@ -57,23 +64,39 @@ final class Observer {
     }
 
     private Operation complete(int length) {
+        return complete(operation -> service.advance(operation, Orders.upTo(length)));
+    }
+
+    /** Tries new operations until one succeeds. The function sends the requests of an operation, and returns the text of its failure. */
+    Operation complete(Function<Operation, Optional<String>> requests) {
         for (int attempt = 1; ; attempt++) {
             Operation operation = service.newOperation();
             operation.isPriming = true;
-            Optional<String> failure = service.advance(operation, Orders.upTo(length));
+            Optional<String> failure = requests.apply(operation);
             if (failure.isEmpty()) {
                 return operation;
+            } else if (attempt >= ATTEMPTS / 5) {
+                throw new IllegalStateException(describeFailure(operation, failure.get()));
             }
-            checkState(
-                    attempt < ATTEMPTS / 5,
-                    "The effects of %s cannot be checked, because its operation fails without faults%s: %s",
-                    settings.workload(),
-                    hasSucceeded
-                            ? ", although it succeeded at first. If it has used up a stock or a quota, raise that limit"
-                            : "",
-                    failure.get());
             service.idle(Duration.ofSeconds(attempt));
         }
+    }
+
+    /** The result precedes the request, because the first notice of a failure has only the beginning of this text. */
+    private String describeFailure(Operation operation, String failure) {
+        Operation.Attempt failed = Iterables.getLast(operation.tail, new Operation.Attempt(0, 0));
+        return "The effects of " + settings.workload() + " cannot be checked, because a request " + failed.result
+                + " without faults"
+                + (hasSucceeded
+                        ? ", although it succeeded at first. If it has used up a stock or a quota, raise that limit"
+                        : "")
+                + ":\n" + failure
+                + (failed.wholeResponse.isEmpty() ? "" : "\nThe whole response:\n" + failed.wholeResponse);
+    }
+
+    /** Returns the current versions of all rows. */
+    Multiset<StoredRow> rows() {
+        return ImmutableMultiset.copyOf(whenReadable(reader::read));
     }
 
     /** Makes the rows without an owner shared, and returns the rows with an owner. */

@@ -25,7 +25,7 @@ public final class Operation {
     public boolean isRace;
 
     /** Whether the operation precedes the shared rows, so that only its own rows can be compared. */
-    boolean isPriming;
+    public boolean isPriming;
 
     /** The result of an attempt. Only an attempt that was not sent certainly has no effect. */
     public enum Outcome {
@@ -43,6 +43,9 @@ public final class Operation {
 
         /** Completes the phrase "The request", such as "returned 201". */
         public String result = "got no response";
+
+        /** The status, the body and the headers. They are kept only for the first operations of a run. */
+        public String wholeResponse = "";
 
         public Attempt(int step, long startNanos) {
             this.step = step;

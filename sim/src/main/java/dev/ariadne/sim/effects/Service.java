@@ -25,6 +25,9 @@ public interface Service {
     /** Returns the number of events so far, which measures the cost of the run. */
     long events();
 
+    /** Reports the share of the serial orders that the learner has sent. */
+    void hasLearned(double share);
+
     /** Restarts the servers that the test's faults can restart. */
     void restart();
 }

@@ -101,6 +101,10 @@ public final class Machines {
         dropped.report(alarms(), damage, this::tolerate);
     }
 
+    public void forgetDroppedErrors() {
+        dropped.clear();
+    }
+
     public void tolerate(Tolerated error) {
         tolerated.putIfAbsent(error.key(), error);
     }

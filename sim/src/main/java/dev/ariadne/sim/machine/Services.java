@@ -9,6 +9,7 @@ import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.thread.FrozenTime;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -181,6 +182,13 @@ public final class Services {
     public static @Nullable String whyNotReady(Machine machine) {
         Server server = machine.server();
         return server == null || machine.isHeldDown() ? null : server.whyNotReady();
+    }
+
+    /** Returns a sentence with the exception that has ended the main thread of a machine's latest process, if there is one. */
+    public static Optional<String> mainFailure(Machine machine) {
+        return Optional.ofNullable(machine.lastProcess())
+                .map(process -> process.mainFailure)
+                .map(exception -> "The main thread of " + machine.name() + " has ended with " + exception);
     }
 
     /**

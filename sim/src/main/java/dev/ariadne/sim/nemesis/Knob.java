@@ -40,7 +40,7 @@ public enum Knob {
             "workload.request-races",
             FALSE,
             FALSE,
-            "The [requests for one entity race](effects.md#the-runs), instead of meeting faults."),
+            "The [requests for one entity race](effects.md#the-runs), instead of meeting faults. With `if-checked`, they do so only if the test checks its effects."),
     VARY("vary", "The seed selects the run's variations. Only the plan of a run that hung has this knob."),
     VARIATION(Variation.KNOB_PREFIX + "*", "The run has this [variation](variations.md)."),
     GENERATE_FAULTS_FROM("generate-faults-from", "A `@SimTest` generates new faults from this time on."),
@@ -99,6 +99,11 @@ public enum Knob {
             VARIED_RUNS,
             FALSE,
             "The workload also pauses if a process has far more resources than in the reference run."),
+    LEARNING_BEFORE_RACES(
+            "workload.learning-before-races",
+            TRUE,
+            FALSE,
+            "A run with races between requests learns their effects itself, instead of using the learning run."),
     POWER_LOSS_FIRST(
             "workload.power-loss-first",
             ODD_SEEDS,

@@ -40,6 +40,9 @@ public record RunSpec(Plan given, Branch branch) {
     /** The value of {@link Knob#LIGHT_LOAD} for {@link Load#LIGHT_IF_COSTLY}. */
     private static final String IF_COSTLY = "if-costly";
 
+    /** The value of {@link Knob#REQUEST_RACES} for {@link #racingIfChecked}. */
+    private static final String IF_CHECKED = "if-checked";
+
     /** If every varied run had all variations, a failure that one of them causes would hide the failures that need another one. */
     private static final double VARIATION_PROBABILITY = 0.75;
 
@@ -79,7 +82,7 @@ public record RunSpec(Plan given, Branch branch) {
 
     /** Returns the run of a seed in which the requests for one entity race. */
     public static RunSpec withRaces(long seed) {
-        return withoutFaults(seed).with(Knob.REQUEST_RACES, "true");
+        return withoutFaults(seed).racing();
     }
 
     /** Returns the run that has only the seed, the reseeds and the variations of a plan, for a scenario that injects the plan's faults itself. */
@@ -243,6 +246,16 @@ public record RunSpec(Plan given, Branch branch) {
         return with(Knob.DATA_RACES, "true");
     }
 
+    /** Returns this run with races between requests instead of the faults of a workload that checks its effects. */
+    public RunSpec racing() {
+        return with(Knob.REQUEST_RACES, "true");
+    }
+
+    /** Returns a run that is {@link #racing} if it reaches such a workload before any fault, and that equals this run otherwise. */
+    public RunSpec racingIfChecked() {
+        return with(Knob.REQUEST_RACES, IF_CHECKED);
+    }
+
     public RunSpec withRaceDetector() {
         return with(Knob.RACE_DETECTOR, "true");
     }
@@ -346,6 +359,15 @@ public record RunSpec(Plan given, Branch branch) {
     /** Returns whether the requests for one entity race. */
     public boolean hasRaces() {
         return Boolean.parseBoolean(given.knob(Knob.REQUEST_RACES));
+    }
+
+    /** Returns whether the plan of a finished run belongs to a test that checks its effects. */
+    public static boolean checksEffects(Plan plan) {
+        return plan.has(Knob.REQUEST_RACES);
+    }
+
+    public boolean racesIfChecked() {
+        return given.knob(Knob.REQUEST_RACES).equals(IF_CHECKED);
     }
 
     public boolean searchesDataRaces() {

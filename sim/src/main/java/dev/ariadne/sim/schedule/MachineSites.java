@@ -144,5 +144,6 @@ public final class MachineSites {
 
     public void countInitializer() {
         initializers++;
+        schedule.afterInitializer.run();
     }
 }

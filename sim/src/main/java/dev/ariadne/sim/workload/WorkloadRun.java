@@ -102,7 +102,7 @@ final class WorkloadRun {
 
     /** Checks the data at the end of the load. A service that has not recovered cannot have completed its work. */
     void checkFinally() {
-        if (effects != null && load().isBroken()) {
+        if (effects != null && load().isBroken() && !CheckedLoad.learnsEffects(harness)) {
             load().reportGap(
                             "effects",
                             "The effects of " + workload.name + " were not checked in a run that did not recover");

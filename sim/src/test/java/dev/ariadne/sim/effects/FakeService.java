@@ -170,6 +170,9 @@ final class FakeService implements Service {
     }
 
     @Override
+    public void hasLearned(double share) {}
+
+    @Override
     public void restart() {
         atRestart.forEach(Runnable::run);
         process = "worker-" + random.nextInt(1_000_000);

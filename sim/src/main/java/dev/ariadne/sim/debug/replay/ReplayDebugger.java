@@ -36,9 +36,13 @@ public final class ReplayDebugger {
                 .orElse(null);
     }
 
+    public boolean isRequested() {
+        return stop != null || writes != null || prints.isRequested();
+    }
+
     /** Replays a run that this JVM has performed before, if an option requests that. */
     public void replay(long seed, @Nullable Plan plan) {
-        if (stop != null || writes != null || prints.isRequested()) {
+        if (isRequested()) {
             complete(watch(() -> TracedRun.of(runner, seed, plan, line -> {})), Long.toString(seed));
         }
     }

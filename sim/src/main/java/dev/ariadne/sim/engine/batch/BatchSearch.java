@@ -1,6 +1,9 @@
 package dev.ariadne.sim.engine.batch;
 
+import com.google.common.base.Ascii;
 import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.run.ProgressLine;
@@ -19,10 +22,13 @@ import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +39,8 @@ final class BatchSearch {
 
     /** Only this many of the most serious findings are saved, so that the next job has time for new runs. */
     private static final int SAVED_FINDINGS_MAX = 20;
+
+    private static final int NOTICE_WIDTH = 200;
 
     private final Runner runner;
     private final Options options;
@@ -51,6 +59,8 @@ final class BatchSearch {
 
     /** Null unless the batch has a sweep and saves its progress. */
     private final @Nullable ProgramVersion version;
+
+    private final Set<FindingId> announced = new LinkedHashSet<>();
 
     private volatile boolean hasResult;
     private volatile boolean isStopped;
@@ -84,8 +94,8 @@ final class BatchSearch {
     BatchResults run() {
         if (!selection.seeds().isEmpty() && !options.time().isZero()) {
             Deadline pause = time.deadline.share(PERCENT_BEFORE_REPETITION);
-            warmUp(search.peek().orElseThrow());
-            search.startingWhile(() -> !hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent())))
+            progress.warmUp(() -> warmUp(search.peek().orElseThrow()));
+            search.startingWhile(() -> !isStopped && (!hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent()))))
                     .run(options.threads(), sources::newTrace);
             repeatFirstRun();
             search.startingWhile(() -> (!time.isUp() || (lacksFaults && sources.sweep.lacksTrials())) && !isStopped)
@@ -102,29 +112,64 @@ final class BatchSearch {
         return results;
     }
 
-    /** The warm-up is the first run of the search. If it hangs, the search repeats it, because loading the classes may have taken the time. */
+    /**
+     * The warm-up is the first run of the search. If the test checks its effects, that run has races between requests instead of faults, because they
+     * find the most bugs for one start of the service. The search then begins with a second warm-up.
+     */
     private void warmUp(RunSpec first) {
+        boolean mayRace = first.picksSettings() && !first.isHarsh() && runner.isUsersTest();
+        warmUp(mayRace ? first.racingIfChecked() : first, run -> {
+            if (run.hasRacedRequests()) {
+                addFirstRaces(first.racing(), run);
+            } else {
+                deliver(first, run);
+            }
+        });
+        if (results.warmUp == null && !isStopped && !(hasResult && time.isUp())) {
+            warmUp(first, run -> deliver(first, run));
+        }
+    }
+
+    /** Has no effect if the runner is already warm. */
+    private void warmUp(RunSpec spec, Consumer<RunResult> listener) {
         runner.warmUp(
-                first,
+                spec,
                 sources.newTrace(),
                 options.threads(),
                 () -> sources.sweepObstacle == null && !isStopped && !time.isUp(),
-                run -> {
-                    boolean needsRevision = results.findings
-                            .acceptance
-                            .revise(first, run)
-                            .filter(revised -> !time.isUp() || !Search.mayOmit(revised, first, run))
-                            .isPresent();
-                    if (run instanceof Hung) {
-                        results.warmUp = run;
-                    } else if (!needsRevision) {
-                        results.warmUp = run;
-                        Runnable followUp = reports.followUpOf(run);
-                        if (search.deliver(run) && followUp != null) {
-                            followUp.run();
-                        }
-                    }
-                });
+                listener);
+    }
+
+    /** If the warm-up hangs, the search repeats it, because loading the classes may have taken the time. */
+    private void deliver(RunSpec first, RunResult run) {
+        boolean needsRevision = results.findings
+                .acceptance
+                .revise(first, run)
+                .filter(revised -> !time.isUp() || !Search.mayOmit(revised, first, run))
+                .isPresent();
+        if (run instanceof Hung) {
+            results.warmUp = run;
+        } else if (!needsRevision) {
+            results.warmUp = run;
+            Runnable followUp = reports.followUpOf(run);
+            if (search.deliver(run) && followUp != null) {
+                followUp.run();
+            }
+        }
+    }
+
+    private void addFirstRaces(RunSpec spec, RunResult run) {
+        Acceptance acceptance = results.findings.acceptance;
+        RunResult complete = acceptance
+                .revise(spec, run)
+                .map(revised -> acceptance.run(runner, revised, sources::newTrace))
+                .orElse(run);
+        sources.races.precededBy(spec, complete);
+        add(spec, complete, /* isAdditional= */ true);
+        Runnable followUp = reports.followUpOf(complete);
+        if (!isStopped && followUp != null) {
+            followUp.run();
+        }
     }
 
     /** Records a run, and returns whether the search continues. */
@@ -153,6 +198,7 @@ final class BatchSearch {
         if (failure != null && !runner.needsIsolation()) {
             progress.clear();
             onFailure.accept(run, failure);
+            announceFurtherFailures();
             reports.add(run, failure, results.findings.otherThan(failure), run.isCostly());
         }
         isStopped = stop.isMet(sources.sweep.isExploring());
@@ -163,6 +209,14 @@ final class BatchSearch {
             time.reserveForReports();
         }
         lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
+    }
+
+    private void announceFurtherFailures() {
+        for (Finding finding : results.findings.inOrderOfRuns(Severity.FAILURE)) {
+            if (finding.lacksOwnRun() && !options.isCommandLine() && announced.add(finding.id)) {
+                System.out.println("  The same run also shows: " + Ascii.truncate(finding.first.summary(), NOTICE_WIDTH, "..."));
+            }
+        }
     }
 
     /** Repeats each run that had several failures, so that each of them ends one run and can get a report. */

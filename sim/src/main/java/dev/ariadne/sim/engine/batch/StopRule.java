@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.batch;
 
 import dev.ariadne.sim.engine.finding.Finding;
+import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.Options;
@@ -23,10 +24,15 @@ final class StopRule {
     /** The sweep continues until it has tried all its faults, unless this many runs in a row repeat known failures and so can show nothing else. */
     private static final int STREAK_MAX = 10;
 
+    /** A single run could fail during its setup because of its seed. */
+    private static final int SETUP_FAILURES_MAX = 2;
+
     private final boolean keepsGoing;
     private final int checksMax;
     private final Set<String> failedChecks = new TreeSet<>();
     private int failuresLeft;
+    private int runs;
+    private boolean hasOnlySetupFailures = true;
     private int streak;
     private int repeatsSinceNew;
     private int seedsSinceNew;
@@ -45,6 +51,12 @@ final class StopRule {
             failuresLeft = 0;
             return;
         }
+        runs++;
+        hasOnlySetupFailures &= failure != null && failure.runs() == runs && failsInSetup(ended, failure);
+        // The first run of a check of effects has already repeated its operation for a minute.
+        if (hasOnlySetupFailures && !keepsGoing && (runs == SETUP_FAILURES_MAX || (run.hasRacedRequests() && isMisuse(failure)))) {
+            failuresLeft = 0;
+        }
         boolean repeats = failure != null && failure.runs() > 1;
         streak = repeats && !Simulator.of(ended.sim()).alarms().verdict().hasOnlyKnownFindings() ? streak + 1 : 0;
         failuresLeft -= failure == null ? 0 : 1;
@@ -57,6 +69,15 @@ final class StopRule {
             eventsSinceNew = 0;
         }
         eventsSinceNew += ended.sim().world().steps() * ended.eventCost();
+    }
+
+    private static boolean failsInSetup(Ended run, Finding failure) {
+        boolean followsFault = failure.first.followsFault();
+        return Simulator.of(run.sim()).progress().hasFailedInSetup(followsFault) || (isMisuse(failure) && !followsFault);
+    }
+
+    private static boolean isMisuse(@Nullable Finding failure) {
+        return failure != null && FailureKind.isMisuse(failure.first.failure());
     }
 
     /** Returns whether a run has failed in a batch that need not run all its seeds. */

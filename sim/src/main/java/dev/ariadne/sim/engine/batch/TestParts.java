@@ -230,8 +230,10 @@ public final class TestParts {
             boolean isRequested) {
 
         ReplayDebugger debugger = new ReplayDebugger(runner, options);
-        Warmed<TracedRun> runs =
-                warmed(seed, plan, () -> debugger.watch(() -> TracedRun.saved(runner, seed, plan, stem)));
+        Supplier<TracedRun> run = () -> debugger.watch(() -> TracedRun.saved(runner, seed, plan, stem));
+        Warmed<TracedRun> runs = plan != null && RunSpec.checksEffects(plan) && !debugger.isRequested()
+                ? new Warmed<>(null, withoutWarmUp(run))
+                : warmed(seed, plan, run);
         TracedRun traced = runs.later();
         RunResult result = traced.result();
         checkFirstRun(runs.first(), result);
@@ -314,6 +316,15 @@ public final class TestParts {
 
     private <T> Warmed<T> warmed(long seed, @Nullable Plan plan, Supplier<T> run) {
         return runner.isolating(() -> new Warmed<>(runner.warmUp(seed, plan), run.get()));
+    }
+
+    /**
+     * Saves one start of a service whose effects are checked. A run with races is also the first run of its search. Any other plan was saved in a warm
+     * JVM, so only a second run shows that it passes.
+     */
+    private TracedRun withoutWarmUp(Supplier<TracedRun> run) {
+        TracedRun first = runner.isolating(run);
+        return first.result() instanceof Failed || first.result().hasRacedRequests() ? first : run.get();
     }
 
     private void checkFirstRun(@Nullable RunResult first, RunResult later) {

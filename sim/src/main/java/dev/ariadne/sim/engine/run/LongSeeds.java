@@ -13,12 +13,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the simulated time and the busiest threads of each long-running seed. It only samples the runs and has no effect on them. */
 final class LongSeeds {
     private static final long INTERVAL_NANOS = 20_000_000_000L;
     private static final int THREADS_SHOWN = 3;
     private static final String REFERENCE = "reference run without faults";
+    private static final String LEARNING = "learning run";
 
     private final String test;
     private final LongSupplier clock;
@@ -85,7 +87,7 @@ final class LongSeeds {
                         "%s: seed %d%s has simulated %.3f s in %d s%s",
                         test,
                         sim.seed(),
-                        purpose.isEmpty() ? "" : " (" + purpose + ")",
+                        describe(),
                         sim.world().now() / 1e9,
                         (now - begun) / 1_000_000_000,
                         turns.isEmpty() ? "" : "; busiest threads: " + busiest()));
@@ -93,6 +95,15 @@ final class LongSeeds {
                 turns.clear();
                 samples = 0;
             }
+        }
+
+        private String describe() {
+            Simulator run = Simulator.of(sim);
+            String kind = run.isLearningRun() ? LEARNING : purpose.isEmpty() && run.racesRequests() ? SeedRunner.RACES : purpose;
+            String text = Stream.concat(Stream.of(kind), run.progress().phase().map(Object::toString).stream())
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(": "));
+            return text.isEmpty() ? "" : " (" + text + ")";
         }
 
         private String busiest() {

@@ -28,6 +28,12 @@ public final class ProgressLine {
     private String label;
     private final long begun = System.nanoTime();
     private long done;
+
+    /** The time and the number of completed runs at the end of the warm-up. */
+    private long warmSince = begun;
+
+    private long doneBeforeWarm;
+    private boolean isWarmingUp;
     private Supplier<Duration> timeLeft = () -> Options.UNLIMITED;
     private volatile long shown = begun;
 
@@ -61,10 +67,19 @@ public final class ProgressLine {
         return (System.nanoTime() - begun) / 1e9;
     }
 
+    /** Performs runs that the estimate omits, because they also load classes or learn. */
+    public void warmUp(Runnable runs) {
+        isWarmingUp = true;
+        runs.run();
+        isWarmingUp = false;
+        warmSince = System.nanoTime();
+        doneBeforeWarm = done;
+    }
+
     public void done(long failures) {
         done++;
-        if (isDue()) {
-            double rate = done / seconds();
+        if (isDue() && !isWarmingUp) {
+            double rate = (done - doneBeforeWarm) * 1e9 / (System.nanoTime() - warmSince);
             show(String.format(
                     Locale.ROOT,
                     "%,d of %,d seeds, %s, %.0f s left, %d failed",

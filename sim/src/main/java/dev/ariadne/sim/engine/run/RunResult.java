@@ -173,6 +173,10 @@ public sealed interface RunResult {
         return Switches.otherFaults(plan().upTo(violation().at()));
     }
 
+    default boolean hasRacedRequests() {
+        return this instanceof Ended run && Simulator.of(run.sim()).racesRequests();
+    }
+
     /** See {@link Costs#isCostly}. */
     default boolean isCostly() {
         return this instanceof Ended run && Simulator.of(run.sim()).costs().isCostly();

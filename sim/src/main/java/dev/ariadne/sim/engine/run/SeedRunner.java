@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the seeds and plans of one test method, each within the test's limits. */
 public final class SeedRunner extends Runner {
+    static final String RACES = "races of requests";
+
     private final SeededTest test;
     private final Budget budget;
     private final LongSeeds longSeeds;
@@ -54,7 +56,8 @@ public final class SeedRunner extends Runner {
                 longSeeds.watching(sim -> runTest(sim, spec), purpose().isEmpty() ? purposeOf(spec) : purpose());
         EarlyReference early = earlyReference;
         Sim sim = Simulator.play(early == null ? watched : early.watching(watched), spec, budget, trace, references);
-        boolean isOrdinary = spec.isOrdinary() && !Simulator.of(sim).costs().hasLightLoad();
+        Simulator ended = Simulator.of(sim);
+        boolean isOrdinary = spec.isOrdinary() && !ended.costs().hasLightLoad() && !ended.racesRequests();
         return RunResult.of(sim, isOrdinary ? null : sim.plan());
     }
 
@@ -62,6 +65,13 @@ public final class SeedRunner extends Runner {
         Simulator simulator = Simulator.of(sim);
         test.testClass()
                 .ifPresent(type -> simulator.races().belongTo(type, () -> detectsRaces(spec, simulator.schedule())));
+        if (spec.racesIfChecked() && showsProgress) {
+            simulator.progress().announceTo(lines -> {
+                if (simulator.racesRequests()) {
+                    System.out.println(folder.test() + ": " + String.join(System.lineSeparator(), lines));
+                }
+            });
+        }
         test.run(sim);
     }
 
@@ -76,7 +86,7 @@ public final class SeedRunner extends Runner {
         } else if (spec.isDense()) {
             return "dense run";
         } else if (spec.hasRaces()) {
-            return "races of requests";
+            return RACES;
         } else if (spec.searchesDataRaces()) {
             return "search for data races";
         } else if (spec.isSwept()) {
@@ -140,7 +150,7 @@ public final class SeedRunner extends Runner {
             RunSpec first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {
         if (!isWarm && test.isIsolated()) {
             warmUpWith(
-                    new EarlyReference(threads, run -> needsReference.getAsBoolean() && run.hasLargeProgram()),
+                    new EarlyReference(threads, run -> needsReference.getAsBoolean() && run.hasLargeProgram() && !run.racesRequests()),
                     first,
                     trace,
                     listener);
@@ -148,10 +158,10 @@ public final class SeedRunner extends Runner {
     }
 
     void warmUpWith(EarlyReference early, RunSpec first, Trace trace, Consumer<RunResult> listener) {
-        isWarm = true;
         earlyReference = early;
         try {
             RunResult run = run(first, trace::withRecordHashes, hang);
+            isWarm = !run.hasRacedRequests(); // the faults reach code of the JDK that the races have not reached
             earlyReference = null;
             listener.accept(run);
             if (run instanceof Ended) {

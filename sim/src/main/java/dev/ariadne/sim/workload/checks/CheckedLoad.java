@@ -12,13 +12,18 @@ import dev.ariadne.sim.effects.EffectsCheck;
 import dev.ariadne.sim.effects.Learner;
 import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Settings;
+import dev.ariadne.sim.effects.SetupCheck;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.workload.load.Phase;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.load.EffectsReference;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +42,9 @@ public final class CheckedLoad {
     private final Throwable declaration;
     private final Map<String, Operation> operations = new LinkedHashMap<>();
     private final Draws draws;
+
+    /** Whether the data has been checked. The races of a run that has learned the effects itself are checked before the load starts. */
+    private boolean isFinished;
 
     private CheckedLoad(Load load, LoadService service, EffectsCheck check, Throwable declaration) {
         this.load = load;
@@ -82,13 +90,33 @@ public final class CheckedLoad {
             learning.result().accept(Learner.learn(settings, service));
         } else if (reference instanceof EffectsReference.Checking checking) {
             load.harness().schedule().calm();
-            return Optional.of(new CheckedLoad(
-                    load,
-                    service,
-                    new EffectsCheck(settings, service, checking.learned().apply(load.name())),
-                    effects.declaration()));
+            Supplier<EffectsCheck> usual = () -> new EffectsCheck(settings, service, checking.learned().apply(load.name()));
+            EffectsCheck check = learnsEffects(load.harness()) ? learnForRaces(load.harness(), settings, service).orElseGet(usual) : usual.get();
+            return Optional.of(new CheckedLoad(load, service, check, effects.declaration()));
         }
         return Optional.empty();
+    }
+
+    /** Returns whether a run learns the effects itself, so that its races need only one start of the service. */
+    public static boolean learnsEffects(Harness harness) {
+        return harness.choosesRaces() && harness.chooses(Knob.LEARNING_BEFORE_RACES);
+    }
+
+    /** Returns nothing if the effects cannot be learned in this run. The learning run then decides, because its restart may explain a difference. */
+    private static Optional<EffectsCheck> learnForRaces(Harness harness, Settings settings, LoadService service) {
+        harness.enter(Phase.of("check of the setup"));
+        List<String> lines = new ArrayList<>(List.of("The first operation of " + settings.workload() + " succeeded:"));
+        SetupCheck.run(settings, service).forEach(line -> lines.add("  " + line));
+        harness.announce(lines);
+        harness.operationSucceeded();
+        harness.enter(new Phase("learning", 0));
+        try {
+            return Optional.of(harness.asReference(() -> Learner.learnForRaces(settings, service)));
+        } catch (IllegalStateException impossible) {
+            return Optional.empty();
+        } finally {
+            service.sender().forgetOperations();
+        }
     }
 
     /** Runs a new operation, or retries the failed request of an earlier one. Half of the operations stop early, because a later request could erase wrong data. */
@@ -136,11 +164,19 @@ public final class CheckedLoad {
 
     public void race() {
         new RequestRaces(load, service).run().forEach(operation -> operations.put(operation.id, operation));
+        if (learnsEffects(load.harness())) {
+            finish();
+        }
     }
 
-    /** Only the test's thread may call this, after the load has ended. */
+    /** Only the test's thread may call this, while the load is not running. Only the first call has an effect. */
     public void finish() {
+        if (isFinished) {
+            return;
+        }
+        isFinished = true;
         Harness harness = load.harness();
+        harness.enter(Phase.of("check of the data"));
         checkState(
                 load.ids().attempted().size() <= OPERATIONS_MAX,
                 "The workload %s has more than %s operations, which is too many for the check of effects. Lower its load with threads or every.",
@@ -149,6 +185,9 @@ public final class CheckedLoad {
         EffectsCheck.Result result =
                 check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
         harness.effectsChecked(result);
+        if (result.differences().isEmpty()) {
+            harness.announce(List.of("The data is right after " + Quantities.count(result.summary().races(), "race") + " between requests."));
+        }
         for (Difference difference : result.differences()) {
             harness.world().trace().attach(difference.data());
             Alarm alarm = new Alarm(difference.data().detail(), stackOf(difference.step()), null);

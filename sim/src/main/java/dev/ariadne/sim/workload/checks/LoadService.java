@@ -15,6 +15,7 @@ import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.OperationIds;
+import dev.ariadne.sim.workload.load.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -172,6 +173,11 @@ final class LoadService implements Service {
     @Override
     public long events() {
         return harness.world().steps();
+    }
+
+    @Override
+    public void hasLearned(double share) {
+        harness.enter(new Phase("learning", share));
     }
 
     @Override

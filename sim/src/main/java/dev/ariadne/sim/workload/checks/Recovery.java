@@ -185,6 +185,7 @@ public final class Recovery {
             return;
         } else if (isComplete) {
             if (failure != null && load.ids().acknowledged().isEmpty()) {
+                harness.operationNeverSucceeds();
                 LoadAlarms.raiseAt(
                         harness,
                         failure,

@@ -6,6 +6,7 @@ import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
 import dev.ariadne.sim.workload.load.Load;
+import dev.ariadne.sim.workload.load.Phase;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,6 +55,7 @@ final class RequestRaces {
         for (Orders.Race race : races) {
             int rounds = Math.max(ROUNDS_MIN, TOTAL_MIN / races.size());
             for (int round = 0; round < rounds; round++) {
+                load.harness().enter(new Phase("races", (double) operations.size() / (rounds * races.size())));
                 Operation operation = service.newOperation();
                 operations.add(operation);
                 if (service.advance(operation, race.prefix()).isEmpty()) {

@@ -27,6 +27,9 @@ public interface RequestSender {
      */
     void send(Operation operation, Attempt attempt, boolean isInOrder) throws Exception;
 
+    /** Excludes the operations so far from the final requests. */
+    default void forgetOperations() {}
+
     /** The operation as the test has written it. */
     interface Code {
         void run(String id) throws Exception;

@@ -56,6 +56,13 @@ record Response(
         return new Response(request, 0, headers, body, route, false, new Diversion(this + ". " + reason, isTemporary));
     }
 
+    /** The body precedes the headers, because a report shortens the middle of a long text. */
+    String wholeText() {
+        StringBuilder text = new StringBuilder(status + " from " + uri() + "\n" + body);
+        headers.map().forEach((name, values) -> values.forEach(value -> text.append("\n" + name + ": " + value)));
+        return text.toString();
+    }
+
     @Override
     public String toString() {
         return diversion != null

@@ -374,6 +374,10 @@ public final class ScriptRunner {
         return mismatch.evidence().attachTo(new IOException(response.toString()));
     }
 
+    void forgetOperations() {
+        operations.clear();
+    }
+
     boolean needsFinalCheck() {
         return script.isDurable || operations.values().stream().anyMatch(progress -> progress.isPending);
     }

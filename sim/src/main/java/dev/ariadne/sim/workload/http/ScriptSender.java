@@ -68,14 +68,14 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
         }
         try {
             if (isInOrder) {
-                runner.sendInOrder(operation.id, attempt.step, response -> record(request, response, attempt));
+                runner.sendInOrder(operation.id, attempt.step, response -> record(request, response, operation, attempt));
                 return;
             }
             Response response = runner.sendOutOfOrder(operation.id, attempt.step);
             // A repetition must not replace the saved key of the entity.
             boolean isFirstSuccess = SimThread.simulate(() -> operation.attempts().stream()
                     .noneMatch(each -> each.step == attempt.step && each.isAcknowledged()));
-            record(request, response, attempt);
+            record(request, response, operation, attempt);
             if (!attempt.isAcknowledged()) {
                 throw runner.failureOf(request, response);
             } else if (isFirstSuccess && request.check(response, session).isEmpty() && !operation.isRace) {
@@ -86,7 +86,15 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
         }
     }
 
-    private static void record(ScriptRequest request, Response response, Attempt attempt) {
+    @Override
+    public void forgetOperations() {
+        runner.forgetOperations();
+    }
+
+    private static void record(ScriptRequest request, Response response, Operation operation, Attempt attempt) {
+        if (operation.isPriming) {
+            attempt.wholeResponse = SimThread.simulate(response::wholeText);
+        }
         int status = response.status();
         attempt.outcome =
                 request.accepts(status) ? Outcome.ACKNOWLEDGED : status / 100 == 4 ? Outcome.REJECTED : Outcome.FAILED;

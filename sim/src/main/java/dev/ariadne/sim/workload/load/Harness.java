@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The parts of a run that workloads need. */
 public interface Harness {
@@ -55,8 +56,23 @@ public interface Harness {
     /** Returns whether this run makes a choice, and saves the result in its plan. */
     boolean chooses(Knob knob);
 
+    /** Returns whether the requests for one entity race in this run, and saves the result in its plan. */
+    boolean choosesRaces();
+
+    /** Performs work as a reference run would: without checks, and without charging the run's budget. */
+    <T> T asReference(Supplier<T> work);
+
+    /** Also renews the run's limit of real time. */
+    void enter(Phase phase);
+
+    /** Prints lines if this is the first run of a search. */
+    void announce(List<String> lines);
+
     /** Must be called when an operation has succeeded. */
     void operationSucceeded();
+
+    /** Must be called when a workload has had no success, and has none in the reference run either. */
+    void operationNeverSucceeds();
 
     /** Returns the simulated time that remains in the budget of the run. */
     long nanosLeft();

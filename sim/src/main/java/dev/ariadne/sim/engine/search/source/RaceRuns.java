@@ -39,7 +39,7 @@ public final class RaceRuns implements Scheduler.Source {
 
     @Override
     public Optional<RunSpec> next() {
-        // A run reports only one new finding, so it may have had more.
+        // A finding can hide another one in the same requests.
         int due = Math.min(seeds.all.size(), 1 + seeds.used() / SEEDS_PER_RUN + newFindings);
         return checksEffects && proposed < due
                 ? Optional.of(RunSpec.withRaces(seeds.all.get(proposed++)))
@@ -58,6 +58,12 @@ public final class RaceRuns implements Scheduler.Source {
                     ? 1
                     : 0;
         }
+    }
+
+    /** Counts a run with races that has preceded the search. */
+    public void precededBy(RunSpec spec, RunResult run) {
+        proposed++;
+        ended(spec, run);
     }
 
     /** Returns whether the test needs a run with races. */

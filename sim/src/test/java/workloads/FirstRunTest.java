@@ -1,0 +1,245 @@
+package workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.workload.HttpScript;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
+/** Counts the starts of a service until its test has a verdict. */
+@Tag("live")
+class FirstRunTest {
+    private static final Launches SAMPLES = new Launches(Samples.class);
+    private static final String IS_FIXED = "first-run.fixed";
+    private static final String BOOTED = "The shop has booted.";
+
+    private final ByteArrayOutputStream console = new ByteArrayOutputStream();
+    private final PrintStream original = System.out;
+
+    static final class Shop {
+        private final List<Map<String, String>> charges = new CopyOnWriteArrayList<>();
+        private final boolean isFixed = Boolean.getBoolean(IS_FIXED);
+        private int boots;
+
+        void serve() throws Exception {
+            boots++;
+            HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+            server.setExecutor(Executors.newFixedThreadPool(isFixed ? 1 : 4));
+            server.createContext("/", exchange -> respond(exchange, 404, "no route. ".repeat(40) + "Try /charges."));
+            server.createContext("/charges/", this::charge);
+            server.start();
+            Thread.sleep(Long.MAX_VALUE);
+        }
+
+        /** A PUT charges a customer once, a POST charges each time, and a GET counts the charges. */
+        private void charge(HttpExchange exchange) throws IOException {
+            Map<String, String> row = Map.of("customer", exchange.getRequestURI().getPath().substring("/charges/".length()));
+            String method = exchange.getRequestMethod();
+            if (method.equals("POST") || (method.equals("PUT") && !charges.contains(row))) {
+                LockSupport.parkNanos(20_000_000);
+                charges.add(row);
+            }
+            respond(exchange, 200, "{\"count\": " + Collections.frequency(charges, row) + "}");
+        }
+
+        private static void respond(HttpExchange exchange, int status, String text) throws IOException {
+            byte[] body = text.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(status, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        }
+    }
+
+    public static final class BrokenShop {
+        public static void main(String[] arguments) {
+            var unused = Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.SECONDS);
+            throw new NoClassDefFoundError("org/postgresql/Driver");
+        }
+    }
+
+    /** Each of its classes needs a second of this JVM's processor time. */
+    public static final class SlowShop {
+        private static final class First {
+            static final long NANOS = load();
+        }
+
+        private static final class Second {
+            static final long NANOS = load();
+        }
+
+        private static final class Third {
+            static final long NANOS = load();
+        }
+
+        private static final class Fourth {
+            static final long NANOS = load();
+        }
+
+        static long load() {
+            return SimThread.simulate(() -> {
+                FairClock clock = new FairClock();
+                return LongStream.generate(clock::update)
+                        .filter(nanos -> nanos >= TimeUnit.SECONDS.toNanos(1))
+                        .findFirst()
+                        .orElseThrow();
+            });
+        }
+
+        public static void main(String[] arguments) throws InterruptedException {
+            var unused = First.NANOS + Second.NANOS + Third.NANOS + Fourth.NANOS;
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class Samples {
+        private final Shop shop = new Shop();
+        private final HttpScript script = HttpScript.to("http://shop:8080");
+
+        private Machine start(Sim sim) {
+            sim.atEnd(() -> System.out.print((BOOTED + "\n").repeat(shop.boots)));
+            return sim.server("shop", shop::serve).readyOnPort(8080);
+        }
+
+        private void checkEffects(Sim sim, HttpScript requests) {
+            sim.workload("user", requests)
+                    .threads(1)
+                    .checkingEffects()
+                    .observing(() -> List.of(Table.of("charge", shop.charges)));
+        }
+
+        private void run(Sim sim, HttpScript requests) {
+            Machine server = start(sim);
+            checkEffects(sim, requests);
+            sim.run(Faults.of(FaultKind.KILL).on(server).during(Duration.ofSeconds(2)));
+        }
+
+        @SimTest(seeds = 30)
+        void race(Sim sim) {
+            run(sim, script.put("/charges/{id}", "{}"));
+        }
+
+        @SimTest(seeds = 30)
+        void wrong_path(Sim sim) {
+            run(sim, script.put("/chrages/{id}", "{}"));
+        }
+
+        @SimTest(seeds = 30)
+        void wrong_path_without_effects(Sim sim) {
+            Machine server = start(sim);
+            sim.workload("user", script.put("/chrages/{id}", "{}")).threads(1).recoveringWithin(Duration.ofSeconds(30));
+            sim.run(Faults.of(FaultKind.KILL).on(server).during(Duration.ofSeconds(2)));
+        }
+
+        @SimTest(seeds = 30)
+        void missing_library(Sim sim) {
+            sim.server("shop", BrokenShop.class).readyOnPort(8080);
+            sim.client("user", () -> {});
+            sim.run(Faults.usual());
+        }
+
+        @SimTest(seeds = 1, hangSeconds = 3)
+        void slow_start(Sim sim) {
+            sim.server("shop", SlowShop.class);
+            sim.client("user", () -> Thread.sleep(1_000));
+            sim.run();
+        }
+
+        /** The learning repeats the POST, and takes much longer than this test permits. */
+        @SimTest(seeds = 1, strict = true, simulatedSecondsMax = 600)
+        void counted_charges(Sim sim) {
+            start(sim);
+            checkEffects(sim, script.post("/charges/{id}", "{}").afterRecovery().get("/charges/{id}").expectJson("/count", "1"));
+            sim.run();
+        }
+    }
+
+    @BeforeEach
+    void captureConsole() {
+        System.setOut(new PrintStream(console, true, StandardCharsets.UTF_8));
+    }
+
+    @AfterEach
+    void restore() {
+        System.setOut(original);
+        System.clearProperty(IS_FIXED);
+    }
+
+    private String takeConsole() {
+        String text = console.toString(StandardCharsets.UTF_8);
+        console.reset();
+        return text;
+    }
+
+    @Test
+    void race_and_its_replays_each_need_one_start_of_the_service() {
+        String report = SAMPLES.report("race", "failures=1", "shrink=0");
+        String search = takeConsole();
+        assertThat(search.substring(0, search.indexOf("Wrong data")))
+                .contains("PUT /charges/{id} returned 200, and changed charge")
+                .containsOnlyOnce(BOOTED);
+
+        String plan = "plan=" + find("-Dsim.plan=([^\\s']+)", report);
+        assertThat(SAMPLES.report("race", plan, "shrink=0")).contains("Two concurrent copies", find("(hash \\w+)", report));
+        assertThat(takeConsole()).containsOnlyOnce(BOOTED);
+
+        System.setProperty(IS_FIXED, "true");
+        assertThat(SAMPLES.failures("race", plan)).isEmpty();
+        assertThat(takeConsole()).containsOnlyOnce(BOOTED);
+    }
+
+    @Test
+    void failed_first_operation_ends_the_test_with_the_whole_response() {
+        assertThat(SAMPLES.report("wrong_path", "shrink=0"))
+                .contains("because a request returned 404 without faults", "Try /charges.", "1 of 1 failed");
+    }
+
+    @Test
+    void test_whose_setup_always_fails_ends_after_two_runs() {
+        assertThat(SAMPLES.report("missing_library", "shrink=0"))
+                .contains("The main thread of shop has ended with", "org/postgresql/Driver", "2 of 2 failed")
+                .doesNotContain("sim.timeout");
+        assertThat(SAMPLES.report("wrong_path_without_effects", "shrink=0")).contains("404", "2 of 2 failed");
+    }
+
+    @Test
+    void start_that_keeps_initializing_classes_does_not_hang() {
+        assertThat(SAMPLES.failures("slow_start")).isEmpty();
+        assertThat(takeConsole()).doesNotContain("exceeded hangSeconds");
+    }
+
+    @Test
+    void learning_neither_uses_the_budget_of_its_run_nor_reaches_the_final_requests() {
+        assertThat(SAMPLES.failures("counted_charges")).isEmpty();
+        assertThat(takeConsole()).contains("The data is right after 32 races");
+    }
+}
