@@ -66,8 +66,8 @@ public final class JepsenReader {
     /** The arguments that are maps. A write that returns one of them returns data, such as the previous value. */
     private final Set<Object> writtenMaps = new HashSet<>();
 
-    /** The warning about the first {@code :ok} event that also has an error, or null if there is none. */
-    private @Nullable String contradiction;
+    /** The first warning about the outcome of an operation, or null if there is none. */
+    private @Nullable String warning;
 
     private long lastIndex = -1;
     private boolean anyInvoked;
@@ -137,7 +137,7 @@ public final class JepsenReader {
         event.keepOthers();
         boolean more = source.read(event);
         if (more && OperationRecords.isOne(event)) {
-            source = OperationRecords.of(source, event.detached());
+            source = OperationRecords.of(source, event.detached(), this::warn);
             more = source.read(event);
         } else if (more && byTime) {
             source = SortedEvents.of(source, event.detached());
@@ -150,10 +150,14 @@ public final class JepsenReader {
         }
         History history = recorder.history();
         List<String> remarks = new ArrayList<>(clock.remarks());
-        if (contradiction != null) {
-            remarks.add(contradiction);
+        if (warning != null) {
+            remarks.add(warning);
         }
         return new Recording(late ? KeyedValues.apart(history) : history, remarks);
+    }
+
+    private void warn(String text) {
+        warning = warning == null ? text : warning;
     }
 
     private void event() {
@@ -276,8 +280,14 @@ public final class JepsenReader {
         if (event.extras.isEmpty() || !(isSwap || hasOutcomeField())) {
             return;
         }
-        FileFacts facts =
-                new FileFacts(Collections.singleton(operation.input()), Set.of("ok"), false, ImmutableSetMultimap.of());
+        FileFacts facts = new FileFacts(
+                Collections.singleton(operation.input()),
+                Set.of("ok"),
+                false,
+                Set.of(),
+                (function, member) ->
+                        OperationRecords.READS.contains(function) && OutcomeSignal.isEffectFlag(member.name()),
+                ImmutableSetMultimap.of());
         RecordedResponse response = new RecordedResponse(source, event, operation.function(), facts);
         String denial = response.denialOfSuccess(answer);
         if (denial == null) {
@@ -290,10 +300,7 @@ public final class JepsenReader {
         if (!(event.type instanceof Keyword) && !response.hasOnlyRemark()) {
             throw error(cause + "; " + remedy + ", or remove the member");
         }
-        if (contradiction == null) {
-            contradiction =
-                    "warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy;
-        }
+        warn("warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy);
     }
 
     /**
@@ -309,9 +316,7 @@ public final class JepsenReader {
         if (answer instanceof Map && !(event.type instanceof Keyword)) {
             throw error(cause + "; " + remedy);
         }
-        if (contradiction == null) {
-            contradiction = "warning: " + error(cause).getMessage() + "; all such events count as swaps, so " + remedy;
-        }
+        warn("warning: " + error(cause).getMessage() + "; all such events count as swaps, so " + remedy);
     }
 
     private boolean hasOutcomeField() {

@@ -1,9 +1,11 @@
 package dev.ariadne.checker.history;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.RecordedResponse.FileFacts;
+import dev.ariadne.checker.history.RecordedResponse.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +46,11 @@ final class OperationRecords {
 
     static final List<String> READS = List.of("read", "get", "dequeue");
 
+    /** The names of outputs that programs also use for other things, such as a size or the details of a response. */
+    private static final List<String> AMBIGUOUS_OUTPUT = List.of("response", "reply", "resp", "res", "out");
+
     private final EventSource source;
+    private final Consumer<String> warnings;
 
     /**
      * For each client, the last return time in each of its lanes. A lane is a sequence of operations that do not
@@ -54,8 +61,9 @@ final class OperationRecords {
     /** The {@link Timestamps#commonScale} of the file. */
     private double timeScale = 1;
 
-    private OperationRecords(EventSource source) {
+    private OperationRecords(EventSource source, Consumer<String> warnings) {
         this.source = source;
+        this.warnings = warnings;
     }
 
     /** Returns whether an event is such a record. The event must have collected its {@link RawEvent#others}. */
@@ -64,7 +72,7 @@ final class OperationRecords {
     }
 
     /** Converts all records of {@code source}, from which {@code first} has already been read. */
-    static EventSource of(EventSource source, RawEvent first) {
+    static EventSource of(EventSource source, RawEvent first, Consumer<String> warnings) {
         List<RawEvent> records = new ArrayList<>();
         RawEvent record = first;
         do {
@@ -72,7 +80,7 @@ final class OperationRecords {
             record = new RawEvent();
             record.keepOthers();
         } while (source.read(record));
-        return new OperationRecords(source).events(records);
+        return new OperationRecords(source, warnings).events(records);
     }
 
     private EventSource events(List<RawEvent> records) {
@@ -89,9 +97,10 @@ final class OperationRecords {
         }
         records.sort(Comparator.comparingLong(OperationRecords::call));
         FileFacts facts = facts(records);
-        List<RecordedResponse> responses = new ArrayList<>();
-        for (RawEvent record : records) {
-            responses.add(new RecordedResponse(source, record, function(record, members(record)), facts));
+        List<RecordedResponse> responses = responses(records, facts);
+        SetMultimap<String, Member> harmless = UnknownMembers.findHarmless(responses);
+        if (!harmless.isEmpty()) {
+            responses = responses(records, facts.withHarmless(harmless));
         }
         UnknownMembers.mark(responses);
         responses.forEach(response -> facts.signals().putAll(response.function(), response.signals()));
@@ -102,6 +111,12 @@ final class OperationRecords {
         return SortedEvents.of(source, events);
     }
 
+    private List<RecordedResponse> responses(List<RawEvent> records, FileFacts facts) {
+        return records.stream()
+                .map(record -> new RecordedResponse(source, record, function(record, members(record)), facts))
+                .toList();
+    }
+
     private static long call(RawEvent record) {
         return (Long) Objects.requireNonNull(record.time);
     }
@@ -109,9 +124,13 @@ final class OperationRecords {
     private FileFacts facts(List<RawEvent> records) {
         Set<Object> written = new HashSet<>();
         Set<Object> results = new HashSet<>();
+        List<RawEvent> reads = new ArrayList<>();
         for (RawEvent record : records) {
             Map<String, Object> members = members(record);
             String function = function(record, members);
+            if (READS.contains(function)) {
+                reads.add(record);
+            }
             Object input = READS.contains(function) ? null : find(members, INPUT);
             if (input != null) {
                 written.add(input);
@@ -129,7 +148,34 @@ final class OperationRecords {
             results.clear();
         }
         boolean readsReturnNoMaps = !written.isEmpty() && written.stream().noneMatch(Map.class::isInstance);
-        return new FileFacts(written, results, readsReturnNoMaps, HashMultimap.create());
+        return new FileFacts(
+                written,
+                results,
+                readsReturnNoMaps,
+                notOutputs(reads, written),
+                (function, member) -> false,
+                HashMultimap.create());
+    }
+
+    /** Returns the ambiguous names that never hold the value of a read, if the reads have their values in {@code value}. */
+    private static Set<String> notOutputs(List<RawEvent> reads, Set<Object> written) {
+        Set<String> names = new HashSet<>();
+        if (reads.stream().anyMatch(read -> written.contains(find(read.others, RecordedResponse.VALUE)))) {
+            for (String name : AMBIGUOUS_OUTPUT) {
+                List<Object> contents = reads.stream()
+                        .filter(read -> read.others.containsKey(name))
+                        .map(read -> read.others.get(name))
+                        .toList();
+                // A plain "response" is a read's value even if no operation has written it.
+                boolean isValue = contents.stream()
+                        .anyMatch(content -> RecordedResponse.holdsValue(content, written)
+                                || (name.equals("response") && !(content instanceof Map)));
+                if (!contents.isEmpty() && !isValue) {
+                    names.add(name);
+                }
+            }
+        }
+        return names;
     }
 
     /** Returns whether a member with this normalized name belongs to the call, and not to the response. */
@@ -178,6 +224,10 @@ final class OperationRecords {
             case FAIL -> "fail";
             case UNKNOWN -> "info";
         };
+        String warning = type.equals("ok") ? response.warning() : null;
+        if (warning != null) {
+            warnings.accept(warning);
+        }
         RawEvent call = event(record, members, function, "invoke", begin);
         Object client = lane(find(members, PROCESS), begin, end == null || type.equals("info") ? Long.MAX_VALUE : end);
         call.set("process", client);

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.history;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,9 +48,13 @@ public enum OutcomeSignal {
     private static final Pattern EFFECT_NAME = Pattern.compile("committed|applied|acked|acknowledged");
     private static final Pattern END_NAME = Pattern.compile("done|completed?|finished");
     private static final Pattern STATUS_NAME =
-            Pattern.compile("(http|response|result)?(status|statuscode)|outcome|(http|response)code");
-    private static final Pattern CODE_NAME = Pattern.compile("rc|(exit|return|ret|result|grpc)?code");
-    private static final Pattern ERROR_LIKE_NAME = Pattern.compile("^err|err$|error|exception|fail(ed|ure|reason)");
+            Pattern.compile("(http|response|resp|result)?(status|statuscode)|outcome|(http|response|resp)code");
+    private static final Pattern CODE_NAME = Pattern.compile("rc|(exit|return|ret|result|grpc)?code|grpcstatus");
+    private static final Pattern ERROR_LIKE_NAME =
+            Pattern.compile("^err|err$|error|exception|fail(ed|ure|reason)|^(raised|threw|thrown|problem)$");
+
+    /** The names of flags that can also hold a count, a limit or a time, which may be 1 by chance. */
+    private static final Pattern QUANTITY_NAME = Pattern.compile("timeout|pending|info|invoke");
 
     // These patterns match whole values, in lower case and without punctuation or spaces.
     private static final Pattern TRUE_WORD = Pattern.compile("true|yes|1");
@@ -86,6 +91,8 @@ public enum OutcomeSignal {
     /** An address or a random token, which may contain any word by chance. */
     private static final Pattern IDENTIFIER = Pattern.compile("(?=.*[\\d/])\\S*");
 
+    private static final Pattern EXCEPTION_CLASS = Pattern.compile("[\\w.$]+(Error|Exception)\\b.*");
+
     private static final Pattern HTTP_STATUS = Pattern.compile("([1-5]\\d\\d)(\\.0|[\\s:_-]\\D*)?");
 
     /** Returns whether a member with this name can contradict the type {@code ok} of an event. */
@@ -97,7 +104,8 @@ public enum OutcomeSignal {
     static OutcomeSignal of(@Nullable Object field, @Nullable Object value) {
         String name = NAME_DECORATION.matcher(OperationRecords.normal(field)).replaceAll("");
         if (is(ERROR_NAME, name)) {
-            return ofError(value);
+            boolean isCount = name.equals("errors") && value instanceof Number && !isEmpty(value);
+            return isCount ? UNCLEAR : ofError(value); // a count may include attempts that were repeated
         }
         if (is(SUCCESS_NAME, name) || (is(EFFECT_NAME, name) && value instanceof Boolean)) {
             return isTrue(value) ? SUCCESS : is(FALSE_WORD, word(value)) ? NOT_OK : ofStatus(value);
@@ -116,8 +124,13 @@ public enum OutcomeSignal {
             OutcomeSignal signal = RawEvent.name(value) == null ? NONE : ofStatus(value);
             return signal == UNCLEAR ? NONE : signal;
         }
-        boolean mayBeLimit = name.equals("timeout") && value instanceof Number;
-        return isFailureFlag(name) && !mayBeLimit && isTrue(value) ? ofStatus(name) : NONE;
+        boolean mayBeQuantity = value instanceof Number && is(QUANTITY_NAME, name);
+        return isFailureFlag(name) && !mayBeQuantity && isTrue(value) ? ofStatus(name) : NONE;
+    }
+
+    /** Returns whether a normalized name is that of a flag such as {@code committed}, which a read has no reason to set. */
+    static boolean isEffectFlag(String name) {
+        return is(EFFECT_NAME, NAME_DECORATION.matcher(name).replaceAll(""));
     }
 
     /** Returns whether a normalized name is that of a flag such as {@code failed} or {@code timeout}. */
@@ -129,7 +142,9 @@ public enum OutcomeSignal {
     /** Returns whether a member without a signal reads like a failure, by its value or by the name of a flag that is set. */
     static boolean resemblesFailure(String name, @Nullable Object value) {
         if (value instanceof Number) { // any other number is a counter or a setting
-            return name.equals("timeout") && isTrue(value);
+            boolean isHttpError =
+                    name.equals("http") && EnumSet.of(FAILURE, INDETERMINATE).contains(ofStatus(value));
+            return isHttpError || (isTrue(value) && (name.equals("timeout") || name.equals("pending")));
         }
         if (has(ERROR_LIKE_NAME, name)) {
             return ofError(value) != NO_ERROR;
@@ -138,7 +153,7 @@ public enum OutcomeSignal {
             return flag ? resemblesFailure(name) : name.contains("succe");
         }
         String text = RawEvent.name(value);
-        return text != null && !is(IDENTIFIER, text) && resemblesFailure(text);
+        return text != null && (is(EXCEPTION_CLASS, text) || (!is(IDENTIFIER, text) && resemblesFailure(text)));
     }
 
     private static boolean resemblesFailure(String text) {

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +42,21 @@ final class RecordedResponse {
      * @param written the values that operations write; an output that equals one of them is data
      * @param statuses the statuses that the writes have in a member such as {@code result}; empty if they have data
      * @param readsReturnNoMaps whether the file has writes, and none of them writes a map
+     * @param notOutputs the names such as {@code out} that do not hold the values of reads, because {@code value} does
+     * @param isHarmless whether a member of the given function only looks like an outcome
      * @param signals the signals that occur in the records of each function
      */
     record FileFacts(
             Set<Object> written,
             Set<Object> statuses,
             boolean readsReturnNoMaps,
-            SetMultimap<String, OutcomeSignal> signals) {}
+            Set<String> notOutputs,
+            BiPredicate<String, Member> isHarmless,
+            SetMultimap<String, OutcomeSignal> signals) {
+        FileFacts withHarmless(SetMultimap<String, Member> members) {
+            return new FileFacts(written, statuses, readsReturnNoMaps, notOutputs, members::containsEntry, signals);
+        }
+    }
 
     /**
      * A member of a record. A nested member is part of an output, such as {@code {"Value": "1", "Err": ""}}.
@@ -93,8 +102,14 @@ final class RecordedResponse {
 
     private final List<Member> unclear = new ArrayList<>();
 
+    /** The members such as {@code committed} that are true or false. */
+    private final List<Member> effectFlags = new ArrayList<>();
+
     /** An unknown member that may be the value of a read, or the result of a compare-and-set. */
     private @Nullable Member possibleResult;
+
+    /** An unknown flag that is probably harmless, so that it only causes a warning. */
+    private @Nullable Member ignoredFlag;
 
     private boolean hasEnvelope;
     private boolean hasOutputMember;
@@ -111,12 +126,19 @@ final class RecordedResponse {
         for (Member output : List.copyOf(outputs)) {
             OutcomeSignal signal = statusIn(output);
             signal(signal, output);
-            if (signal != NONE && (isRead() || isCas())) {
+            if (isDetail(output) || (signal != NONE && (isRead() || isCas()))) {
                 outputs.remove(output);
-            } else if (signal == NONE && isUnknownOutput(output.value)) {
+            }
+            if (signal == NONE && isUnknownOutput(output.value)) {
                 unknown.add(output);
             }
         }
+    }
+
+    /** Returns whether a member with the name of an output only describes the response, as a size does. */
+    private boolean isDetail(Member output) {
+        boolean mayBeResult = output.value instanceof Boolean || output.value instanceof List;
+        return file.notOutputs.contains(output.name) && (isRead() || (UPDATES.contains(function) && !mayBeResult));
     }
 
     private boolean isUnknownOutput(@Nullable Object output) {
@@ -147,6 +169,15 @@ final class RecordedResponse {
         return null;
     }
 
+    /** Returns whether the content of an output is a written value, or is an object that can hold a value. */
+    static boolean holdsValue(@Nullable Object content, Set<Object> written) {
+        return written.contains(content)
+                || (content instanceof Map<?, ?> parts
+                        && (parts.values().stream().anyMatch(written::contains)
+                                || names(parts).stream()
+                                        .anyMatch(name -> OUTPUT.contains(name) || VALUE.contains(name))));
+    }
+
     static boolean isOutput(String field) {
         return OUTPUT.contains(OperationRecords.normal(field));
     }
@@ -155,7 +186,7 @@ final class RecordedResponse {
         String name = member.name();
         Object value = member.value;
         if (OUTPUT.contains(name) && value instanceof Map<?, ?> parts && isEnvelope(parts)) {
-            hasEnvelope = true;
+            hasEnvelope |= !file.notOutputs.contains(name);
             addParts(parts);
         } else if (OUTPUT.contains(name) || (member.nested && VALUE.contains(name))) {
             hasOutputMember = true;
@@ -172,9 +203,15 @@ final class RecordedResponse {
     }
 
     private void addOther(Member member) {
+        if (file.isHarmless.test(function, member)) {
+            return;
+        }
         String name = member.name();
         Object value = member.value;
         OutcomeSignal signal = OutcomeSignal.of(member.field, value);
+        if ((signal == SUCCESS || signal == NOT_OK) && OutcomeSignal.isEffectFlag(name)) {
+            effectFlags.add(member);
+        }
         if (signal != NONE || (Boolean.FALSE.equals(value) && OutcomeSignal.isFailureFlag(name))) {
             signal(signal, member);
         } else if (value instanceof Map<?, ?> parts && !OperationRecords.describesCall(name) && hasError(parts)) {
@@ -272,6 +309,14 @@ final class RecordedResponse {
         return unknown;
     }
 
+    List<Member> unclearMembers() {
+        return unclear;
+    }
+
+    List<Member> effectFlags() {
+        return effectFlags;
+    }
+
     /** Returns the member that states the success with a word, such as {@code "result": "ok"}. */
     Optional<Member> successWord() {
         return Optional.ofNullable(signals.get(SUCCESS)).filter(member -> OutcomeSignal.isSuccessWord(member.value));
@@ -314,6 +359,22 @@ final class RecordedResponse {
 
     void markAsPossibleResult(Member member) {
         possibleResult = member;
+    }
+
+    void markAsIgnoredFlag(Member member) {
+        ignoredFlag = member;
+    }
+
+    /** Returns the warning for a successful operation with a flag that the reader has ignored, or null. */
+    @Nullable
+    String warning() {
+        if (ignoredFlag == null || (has(SUCCESS) && !isCas())) {
+            return null;
+        }
+        String cause =
+                "the member " + text(ignoredFlag) + " is ignored, and this " + function + " counts as successful";
+        return "warning: " + error(cause).getMessage() + "; if that member states the outcome, add "
+                + source.field(isCas() ? "swapped" : "status");
     }
 
     /** Returns the outcome of an operation that has returned, or throws if the record does not determine it. */
@@ -363,7 +424,8 @@ final class RecordedResponse {
         reject(observesKey() && mayBeResult ? flag : null, "a missing key or an error");
         boolean mayBeUnused = mayBeResult && !occurs(function, SUCCESS);
         reject(mayBeUnused ? flag : null, "a failure or an unused field, because it is never true for this function");
-        if (isRead() && !OutcomeSignal.isEmpty(firstOutput())) {
+        // Any other output may be the exception that the program has caught.
+        if (isRead() && !outputs.isEmpty() && returnsWrittenValue()) {
             throw error(text(flag) + " contradicts " + text(outputs.get(0)) + "; remove the member that is wrong");
         }
         return Outcome.UNKNOWN;

@@ -16,13 +16,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No list of names can cover all recorders, so the values of a member in the whole file decide. A member could state
  * an outcome if it reads like a failure, if it is a success word in other records, or if it is a flag that varies. A
- * read that returned a written value has evidently succeeded, so its members show which values are harmless.
+ * read that returned a written value has evidently succeeded, so its members show which values are harmless. Most flags
+ * describe the circumstances of a request, so a flag whose name does not suggest an outcome only causes a warning.
  */
 final class UnknownMembers {
     /** The names that describe the circumstances of a request. A name that is missing here causes at most an error. */
     private static final Pattern CIRCUMSTANCE = Pattern.compile(
             "(is|was|from)?(node|host|server|leader|follower|role|trace|span|retry|retried|cached?|stale|created)"
-                    + "(name|hit|read)?|existed|(has)?prev.*|(?!.*valid).*id");
+                    + "(name|hit|read)?|(user|table|bucket|topic|test|scenario|workload|phase|nemesis|mode|health)(name)?"
+                    + "|existed|(has)?prev.*|(?!.*valid).*id");
+
+    /** The words that suggest an outcome in the name of a flag. A word that is missing here causes only a warning. */
+    private static final Pattern OUTCOME_WORD = Pattern.compile(
+            "(?i)ok|good|passed|n?ack(ed)?|(un|in)?(valid|known|certain"
+                    + "|definite|confirmed|committed|applied|accepted|delivered|matched)|persisted|durable|stored|saved|written"
+                    + "|executed|effect|received|replied|responded|answered|dropped|denied|expired|doubt|conflict|(mis)?match");
+
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
     private static final Pattern ROLE = Pattern.compile("(?i)(state)?(leader|follower)");
 
@@ -47,6 +57,12 @@ final class UnknownMembers {
     private final Set<String> namesWithSuccessWord = new HashSet<>();
     private final Set<String> namesWithRole = new HashSet<>();
     private final Set<String> namesOutsideCas = new HashSet<>();
+    private final Set<String> flagsSetInCas = new HashSet<>();
+    private final Set<String> flagsSetOutsideCas = new HashSet<>();
+
+    /** The names that have a number other than 0 and 1, and are therefore not flags. */
+    private final Set<String> quantities = new HashSet<>();
+
     private final Set<Entry> inSuccessfulReads = new HashSet<>();
     private final Set<Entry> inAllRecords = new HashSet<>();
     private boolean hasSuccessfulRead;
@@ -62,6 +78,44 @@ final class UnknownMembers {
         for (RecordedResponse response : responses) {
             response.unknownMembers().forEach(member -> file.mark(response, member));
         }
+    }
+
+    /**
+     * Returns, for each function, the members that look like a failure or an unclear outcome, although a successful read
+     * has them too. Examples are {@code "status": 0}, and {@code "committed": false} in a function that never sets it.
+     */
+    static SetMultimap<String, Member> findHarmless(List<RecordedResponse> responses) {
+        Set<Member> ofSuccessfulReads = new HashSet<>();
+        Multiset<Member> unclear = HashMultiset.create();
+        SetMultimap<String, Member> effects = HashMultimap.create();
+        for (RecordedResponse response : responses) {
+            unclear.addAll(response.unclearMembers());
+            effects.putAll(response.function(), response.effectFlags());
+            boolean hasCandidate = !response.unclearMembers().isEmpty()
+                    || !response.effectFlags().isEmpty();
+            if (hasCandidate && response.returnsWrittenValue()) {
+                ofSuccessfulReads.addAll(response.unclearMembers());
+                ofSuccessfulReads.addAll(response.effectFlags());
+            }
+        }
+        SetMultimap<String, Member> harmless = HashMultimap.create();
+        for (RecordedResponse response : responses) {
+            for (Member member : response.unclearMembers()) {
+                boolean isZero = member.value() instanceof Number && OutcomeSignal.isEmpty(member.value());
+                boolean isConstant = unclear.count(member) == responses.size() && !(member.value() instanceof String);
+                if ((isZero || isConstant) && ofSuccessfulReads.contains(member)) {
+                    harmless.put(response.function(), member);
+                }
+            }
+            for (Member flag : response.effectFlags()) {
+                boolean isNeverSet =
+                        !effects.containsEntry(response.function(), new Member(flag.field(), true, flag.nested()));
+                if (isNeverSet && !response.isCas() && ofSuccessfulReads.contains(flag)) {
+                    harmless.put(response.function(), flag);
+                }
+            }
+        }
+        return harmless;
     }
 
     static boolean isCircumstance(String name) {
@@ -84,8 +138,13 @@ final class UnknownMembers {
         response.successWord().ifPresent(member -> namesWithSuccessWord.add(member.name()));
         for (Entry entry : entries) {
             String word = RawEvent.name(entry.value);
-            if (entry.value instanceof Boolean) {
+            if (entry.value instanceof Boolean isSet) {
                 flags.add(new Flag(response.function(), entry));
+                if (isSet) {
+                    (response.isCas() ? flagsSetInCas : flagsSetOutsideCas).add(entry.name);
+                }
+            } else if (entry.value instanceof Number number && number.doubleValue() != 0 && number.doubleValue() != 1) {
+                quantities.add(entry.name);
             } else if (OutcomeSignal.isSuccessWord(word)) {
                 namesWithSuccessWord.add(entry.name);
             } else if (word != null && ROLE.matcher(word).matches()) {
@@ -101,18 +160,41 @@ final class UnknownMembers {
 
     private void mark(RecordedResponse response, Member member) {
         String name = member.name();
-        if (namesWithRole.contains(name) || isCircumstance(name)) {
+        boolean isStatus = (name.equals("state") || name.equals("phase"))
+                && namesWithSuccessWord.contains(name)
+                && OutcomeSignal.ofStatus(member.value()) != OutcomeSignal.UNCLEAR;
+        if (namesWithRole.contains(name) || (isCircumstance(name) && !isStatus)) {
             return;
         }
         if (response.lacksComparisonResult() ? couldBeComparison(response, member) : couldBeValue(response, member)) {
-            response.markAsPossibleResult(member);
+            // A flag that no record sets shows nothing, unless only the records of a compare-and-set have it.
+            boolean isNeverSet = isShared(member) && !flagsSetInCas.contains(name);
+            if (response.isCas() && isNeverSet && isPlainFlag(member)) {
+                response.markAsIgnoredFlag(member);
+            } else {
+                response.markAsPossibleResult(member);
+            }
         }
-        boolean isStatus = name.equals("state") && namesWithSuccessWord.contains(name);
-        if (isStatus && OutcomeSignal.ofStatus(member.value()) != OutcomeSignal.UNCLEAR) {
+        if (isStatus) {
             response.signal(OutcomeSignal.ofStatus(member.value()), member);
         } else if (couldBeOutcome(response, member)) {
-            response.signal(OutcomeSignal.UNCLEAR, member);
+            if (isPlainFlag(member) && !OutcomeSignal.resemblesFailure(name, member.value())) {
+                response.markAsIgnoredFlag(member);
+            } else {
+                response.signal(OutcomeSignal.UNCLEAR, member);
+            }
         }
+    }
+
+    /** Returns whether a member is a flag whose name does not suggest an outcome, such as {@code forwarded}. */
+    private static boolean isPlainFlag(Member member) {
+        return member.value() instanceof Boolean
+                && WORD_BOUNDARY.splitAsStream(member.field()).noneMatch(OUTCOME_WORD.asMatchPredicate());
+    }
+
+    /** Returns whether the member of a compare-and-set also describes the requests of other functions. */
+    private boolean isShared(Member member) {
+        return !member.nested() && namesOutsideCas.contains(member.name());
     }
 
     private boolean holdsIdentifiers(String name) {
@@ -122,6 +204,10 @@ final class UnknownMembers {
     private boolean couldBeOutcome(RecordedResponse response, Member member) {
         Entry entry = new Entry(member);
         if (entry.value instanceof String text && !text.contains(" ") && holdsIdentifiers(entry.name)) {
+            return false;
+        }
+        if (Long.valueOf(1).equals(entry.value)
+                && (quantities.contains(entry.name) || inSuccessfulReads.contains(entry))) {
             return false;
         }
         if (OutcomeSignal.resemblesFailure(entry.name, entry.value)) {
@@ -142,9 +228,11 @@ final class UnknownMembers {
     /** A status may describe only the request of a compare-and-set, while another member holds the result of the comparison. */
     private boolean couldBeComparison(RecordedResponse response, Member member) {
         Object value = member.value();
-        boolean isShared = !member.nested() && namesOutsideCas.contains(member.name());
-        if (value instanceof Boolean) {
-            return !isShared || !statesMismatches;
+        boolean isShared = isShared(member);
+        if (value instanceof Boolean) { // a flag that other functions set too may only be the success of a request
+            boolean isCircumstance = flagsSetOutsideCas.contains(member.name())
+                    && (isPlainFlag(member) || inAllRecords.contains(new Entry(member)));
+            return !isShared || !(statesMismatches || isCircumstance);
         }
         if (value instanceof Number number && number.doubleValue() == 0) {
             return !isShared || response.isOutput(member);

@@ -93,6 +93,10 @@ class RecordedOutcomesTest {
         put    | "status":"failed","error":"internal error"        | UNKNOWN
         put    | "status":"fail","error":"leadership lost"         | UNKNOWN
         cas    | "ok":false,"error":"timeout"                      | UNKNOWN
+        get    | "ok":false,"result":"ConnectionError('refused')"  | UNKNOWN
+        put    | "resp_code":503                                   | UNKNOWN
+        put    | "ok":true,"errors":2                              | OK
+        put    | "invoke":1                                        | OK
         """)
     void members_determine_the_outcome(String function, String members, Outcome outcome) {
         assertThat(read(function, members).outcome()).isEqualTo(outcome);
@@ -159,7 +163,11 @@ class RecordedOutcomesTest {
         put    | "result":false                                    | "result" = false
         put    | "ok":true,"error":{}                              | "ok" = true contradicts "error" = {}
         put    | "status":200,"success":false                      | "status" = 200 contradicts "success" = false
-        get    | "ok":false,"output":"1"                           | "ok" = false contradicts "output" = "1"
+        put    | "errors":1                                        | "errors" = 1
+        put    | "grpc_status":14                                  | "grpc_status" = 14
+        put    | "http":503                                        | "http" = 503
+        put    | "cause":"urllib3.exceptions.ReadTimeoutError"     | "cause" =
+        put    | "threw":"boom"                                    | "threw" = "boom"
         get    | "output":{"ok":false}                             | a missing key or an error
         get    | "error":"leader of key x not found"               | a missing key or an error
         get    | "error":"bucket not found"                        | a missing key or an error
@@ -223,6 +231,18 @@ class RecordedOutcomesTest {
         "tls":false                  | "tls":false
         "error":null,"sync":false    | "error":null,"sync":true
         "ok":true,"note":""          | "ok":true,"note":"after a timeout"
+        "forwarded":false            | "forwarded":true
+        "pending":3                  | "pending":1
+        "timeout":5                  | "timeout":1
+        "status":0                   | "status":0
+        "http":443                   | "http":443
+        "user":"ann"                 | "user":"geoff"
+        "nemesis":"none"             | "nemesis":"connection-reset"
+        "limits":{"timeout":true}    | "limits":{"timeout":true}
+        "committed":false            | "committed":false
+        "out":12                     | "out":40
+        "reply":"n1"                 | "reply":"n2"
+        "response":{"revision":3}    | "response":{"revision":4}
         """)
     void harmless_member_does_not_change_the_history(String usual, String ofSecondWrite) {
         assertThat(staleRead(usual, ofSecondWrite)).isEqualTo(staleRead("\"a\":1", "\"a\":1"));
@@ -241,6 +261,59 @@ class RecordedOutcomesTest {
         assertThatThrownBy(() -> staleRead(usual, ofSecondWrite))
                 .hasMessageStartingWith("in:2:1: ")
                 .hasMessageContaining("replace it with a \"status\"");
+    }
+
+    @Test
+    void varying_flag_whose_name_suggests_no_outcome_is_a_warning() throws IOException {
+        Path file = Files.writeString(directory.resolve("history"), """
+                {"op":"put","value":1,"call":1,"return":2,"sync":true}
+                {"op":"put","value":2,"call":3,"return":4,"sync":false}
+                """);
+        Recording recording = JepsenReader.record(file, false, false);
+        assertThat(recording.history().operations()).allMatch(Operation::ok);
+        assertThat(recording.remarks())
+                .containsExactly(
+                        "warning: " + file + ":1:1: the member \"sync\" = true is ignored, and this put counts as"
+                                + " successful; if that member states the outcome, add \"status\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"tls\":true", "\"tls\":false", "\"out\":12"})
+    void member_of_all_records_is_not_the_result_of_a_comparison(String member) {
+        assertThat(JepsenReader.parse("in", swapAfterRead(member, member), false)
+                        .operations())
+                .allMatch(Operation::ok);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"matched, false", "won, true"})
+    void flag_that_other_functions_never_set_may_be_the_result_of_a_comparison(String name, boolean inCas) {
+        String member = "\"" + name + "\":";
+        assertThatThrownBy(() -> JepsenReader.parse("in", swapAfterRead(member + false, member + inCas), false))
+                .hasMessageStartingWith("in:3:1: ");
+    }
+
+    @Test
+    void read_need_not_be_committed() {
+        String records = """
+                {"op":"put","value":1,"call":1,"return":2,"committed":true}
+                {"op":"put","value":2,"call":3,"return":4,"committed":false}
+                {"op":"get","value":1,"call":5,"return":6,"committed":false}
+                {"op":"get","value":null,"call":7,"return":8,"committed":false}
+                """;
+        assertThat(JepsenReader.parse("in", records, false).operations())
+                .extracting(Operation::outcome)
+                .containsExactly(Outcome.OK, Outcome.UNKNOWN, Outcome.OK, Outcome.OK);
+    }
+
+    @Test
+    void failed_read_must_not_return_a_written_value() {
+        String records = """
+                {"op":"put","value":1,"call":1,"return":2}
+                {"op":"get","ok":false,"output":1,"call":3,"return":4}
+                """;
+        assertThatThrownBy(() -> JepsenReader.parse("in", records, false))
+                .hasMessageStartingWith("in:2:1: \"ok\" = false contradicts \"output\" = 1");
     }
 
     @Test
@@ -266,9 +339,10 @@ class RecordedOutcomesTest {
                 .isEqualTo(1_000_000_000L);
     }
 
-    @Test
-    void state_is_a_status_if_it_also_states_successes() {
-        assertThat(staleRead("\"state\":\"ok\"", "\"state\":\"unknown\"").operations())
+    @ParameterizedTest
+    @ValueSource(strings = {"\"state\":", "\"phase\":"})
+    void state_is_a_status_if_it_also_states_successes(String name) {
+        assertThat(staleRead(name + "\"ok\"", name + "\"unknown\"").operations())
                 .extracting(Operation::outcome)
                 .containsExactly(Outcome.OK, Outcome.UNKNOWN, Outcome.OK);
     }
@@ -423,6 +497,7 @@ class RecordedOutcomesTest {
                 events("\"write\",\"value\":1", "\"error\":\"\",\"status\":\"follower\""),
                 events("\"read\"", "\"error\":\"key not found\""),
                 events("\"read\"", "\"result\":\"ok\""),
+                events("\"read\"", "\"value\":1,\"committed\":false,\"pending\":1"),
                 events("\"cas\",\"value\":[1,2]", "\"value\":[false,3],\"ok\":false"),
                 events("\"cas\",\"value\":[1,2]", "\"value\":false,\"ok\":false"))) {
             assertThat(JepsenReader.parse("in", events, false).operations()).allMatch(Operation::ok);
@@ -472,6 +547,14 @@ class RecordedOutcomesTest {
                 {"op":"get","value":"1","call":5,"return":6,%1$s}
                 """;
         return JepsenReader.parse("in", records.formatted(usual, ofSecondWrite), false);
+    }
+
+    private static String swapAfterRead(String usual, String ofCas) {
+        return """
+                {"op":"put","value":1,"call":1,"return":2,%1$s}
+                {"op":"get","value":1,"call":3,"return":4,%1$s}
+                {"op":"cas","value":[1,2],"call":5,"return":6,%2$s}
+                """.formatted(usual, ofCas);
     }
 
     private static String events(String call, String completion) {
