@@ -22,6 +22,7 @@ import searching.Launches;
 @Tag("live")
 class RaceReportsTest {
     private static final String IGNORES_RACES = "races.ignored";
+    private static final String IS_HARMFUL = "races.harmful";
 
     private final Launches samples = new Launches(Samples.class);
 
@@ -43,6 +44,19 @@ class RaceReportsTest {
     public static final class Server {
         public static void main(String[] arguments) throws Exception {
             new Orderings().unlockedGet();
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
+    public static final class Registry {
+        private static final Map<String, String> NAMES = new HashMap<>();
+
+        public static void main(String[] arguments) throws Exception {
+            boolean isHarmful = Boolean.parseBoolean(arguments[0]);
+            Concurrently.run(() -> NAMES.put("a", "b"), () -> {
+                Thread.sleep(500);
+                System.out.println(isHarmful ? NAMES.get("a") : NAMES.size());
+            });
             Thread.sleep(Long.MAX_VALUE);
         }
     }
@@ -71,6 +85,13 @@ class RaceReportsTest {
             }
             sim.run();
             assertThat(sim.seed()).as("known bug").isOdd();
+        }
+
+        @SimTest(seeds = 2, strict = true)
+        void registry(Sim sim) {
+            sim.server("server", Registry.class, System.getProperty(IS_HARMFUL, "false"));
+            sim.client("app", () -> Thread.sleep(2_000));
+            sim.run();
         }
 
         @SimTest(seeds = 1)
@@ -159,6 +180,21 @@ class RaceReportsTest {
         assertThat(samples.report("server_with_known_bug", "top=" + top))
                 .startsWith("Data race")
                 .contains("The two accesses");
+    }
+
+    @Test
+    void accepted_question_does_not_hide_a_harmful_race_on_the_same_field(@TempDir Path top) throws IOException {
+        assertThat(samples.failures("registry", "top=" + top, "accept=true")).isEmpty();
+        assertThat(samples.summary("registry")).containsPattern("accepted +\\S+ +DATA_RACE: .*NAMES");
+
+        System.setProperty(IS_HARMFUL, "true");
+        try {
+            assertThat(samples.report("registry", "top=" + top, "shrink=0"))
+                    .startsWith("Data race")
+                    .contains("calls get");
+        } finally {
+            System.clearProperty(IS_HARMFUL);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.ariadne.sim.race;
 
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.check.Observation.Certainty;
@@ -99,6 +100,10 @@ public final class RaceCheck {
             // The alarm has no line, so that all races on one field are one finding.
             String detail = each.race.summary() + "\n" + each.race.acceptance();
             Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject());
+            if (!each.isHarmful) {
+                // A question needs an ID of its own, or accepting it would hide a harmful race on the same field.
+                Evidence.of(Evidence.Kind.COLUMN, each.race.subject()).attachTo(alarm);
+            }
             Certainty certainty = each.isHarmful ? Certainty.INDEPENDENT : Certainty.QUESTION;
             alarms.report(new Observation.OfCheck(GenericCheck.DATA_RACE, alarm, certainty));
             hasOtherFailure &= alarms.verdict().violation() != null
