@@ -11,6 +11,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Workload;
 import java.io.DataInputStream;
@@ -101,6 +102,18 @@ class CostlySearchTest {
                     .isLessThan(Duration.ofSeconds(9).toNanos());
         }
 
+        /** Fails at its first kill, and names the number of earlier runs that had other faults. */
+        @SimTest(seeds = 8)
+        void large(Sim sim) {
+            shop(sim, 5_000_000, Faults.of(FaultKind.KILL, FaultKind.RESET).during(Duration.ofSeconds(8)));
+            assertThat(sim.nemesis().history().begun())
+                    .as("killed after %d runs with cheap faults", Integer.getInteger(RUNS, 0))
+                    .noneMatch(begun -> FaultVariants.groupOf(begun.fault()) == FaultVariants.Group.CRASH);
+            if (!sim.plan().faults().isEmpty()) {
+                countRun();
+            }
+        }
+
         @SimTest(seeds = 8)
         void charges_twice(Sim sim) {
             List<String> ledger = shop(sim, 1_500_000, Faults.of(FaultKind.PAUSE, FaultKind.RESET));
@@ -177,6 +190,11 @@ class CostlySearchTest {
 
         assertThat(LAUNCHES.failures("correct", "dense=false", "threads=2")).isEmpty();
         assertThat(LAUNCHES.summary("correct")).isEqualTo(summary);
+    }
+
+    @Test
+    void large_service_gets_its_first_seed_and_a_series_of_cheap_faults_before_any_kill() {
+        assertThat(LAUNCHES.report("large", "failures=1", "shrink=0", "dense=false")).containsPattern("killed after [2-9] runs");
     }
 
     @Test

@@ -44,6 +44,11 @@ public record Costs(
         return ownBoot() >= COSTLY_BOOT;
     }
 
+    /** Returns whether a restart costs so much that the search should first try the faults that need none. */
+    public boolean isVeryCostly() {
+        return ownBoot() >= VERY_COSTLY_BOOT;
+    }
+
     /** Returns whether the boot is expensive compared with a fault window. A run may then use a lighter load and a longer window than the defaults. */
     public boolean outweighs(FaultSpace.Timing window) {
         return ownBoot() >= (window.isUnlimited() ? COSTLY_BOOT : VERY_COSTLY_BOOT);

@@ -50,7 +50,7 @@ final class FaultGenerator {
         return null;
     }
 
-    private static boolean endsProcess(FaultKind kind) {
+    static boolean endsProcess(FaultKind kind) {
         return KindInfo.of(kind).need() == Need.SERVER;
     }
 
