@@ -194,7 +194,8 @@ class CostlySearchTest {
 
     @Test
     void large_service_gets_its_first_seed_and_a_series_of_cheap_faults_before_any_kill() {
-        assertThat(LAUNCHES.report("large", "failures=1", "shrink=0", "dense=false")).containsPattern("killed after [2-9] runs");
+        assertThat(LAUNCHES.report("large", "failures=1", "shrink=0", "dense=false"))
+                .containsPattern("killed after [2-9] runs");
     }
 
     @Test

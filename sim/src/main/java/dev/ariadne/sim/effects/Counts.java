@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects;
 
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An immutable multiset whose counts can be negative or fractional. No entry is zero. */
-record Counts(Map<Row, BigDecimal> entries) {
+record Counts(Map<Row, BigDecimal> entries) implements Serializable {
     static final Counts NONE = new Counts(Map.of());
 
     static Counts of(Stream<Row> rows) {

@@ -7,6 +7,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultiset;
+import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The observations of a {@link Learner}. They do not change once the learning has ended, and all runs of a test share them. */
 @Internal
-public final class Learned {
+@SuppressWarnings("serial")
+public final class Learned implements Serializable {
     static final String IN_BACKGROUND = "it changes without requests";
 
     /** If more than one in this many orders leave different numbers of rows, their trials are too few to show all correct results. */

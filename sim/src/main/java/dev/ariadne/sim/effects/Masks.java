@@ -11,6 +11,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import com.google.common.collect.TreeMultimap;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Hides as little of each column as makes the trials of each order agree. One run uses an object of this class. */
-final class Masks {
+@SuppressWarnings("serial")
+final class Masks implements Serializable {
     private static final Pattern WORD = Pattern.compile("[^\\s,;:&=?/|\"'()\\[\\]]+");
     private static final Pattern HIDDEN_WORDS = Pattern.compile("(?:^[/=]++)?\\*(?:[^\\w{<]*\\*)*+(?:[/=]++$)?");
 
@@ -59,7 +61,7 @@ final class Masks {
     }
 
     /** @param stable the words that do not vary, each with its position, or the values that a restart exchanges */
-    private record Mask(Level level, Set<String> stable) {
+    private record Mask(Level level, Set<String> stable) implements Serializable {
         Optional<String> apply(String value) {
             int[] position = {0};
             return switch (level) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,8 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The requests with one ID. Those of the <em>prefix</em> have succeeded one after another. The <em>tail</em> is a failed request or a race, and the retries. */
 @Internal
-public final class Operation {
+@SuppressWarnings("serial")
+public final class Operation implements Serializable {
     public final String id;
     public final List<Attempt> prefix = new ArrayList<>();
     public final List<Attempt> tail = new ArrayList<>();
@@ -36,7 +38,8 @@ public final class Operation {
     }
 
     /** One sending of a request. It counts as failed until it has a result, because a crash can end its thread. */
-    public static final class Attempt {
+    @SuppressWarnings("serial")
+    public static final class Attempt implements Serializable {
         public final int step;
         public final long startNanos;
         public Outcome outcome = Outcome.FAILED;

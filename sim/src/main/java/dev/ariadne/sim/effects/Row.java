@@ -3,6 +3,7 @@ package dev.ariadne.sim.effects;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import java.io.Serializable;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  * @param sharedRow is empty for a whole row. Otherwise it names a shared row, and this object stands for one cell of that row, or for its existence.
  *     The value of a numeric cell is {@link #NUMBER}, because the count has that number.
  */
-record Row(String table, String sharedRow, Map<String, String> cells) {
+record Row(String table, String sharedRow, Map<String, String> cells) implements Serializable {
     static final String NUMBER = "<number>";
     private static final int VALUE_LENGTH_MAX = 40;
 

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,7 +39,7 @@ final class Snapshot {
      *
      * @param isClaim whether this is a shared row that names the operation, such as a seat that it has taken. Only that fact is compared.
      */
-    record Owned(StoredRow stored, Row renamed, boolean isClaim) {}
+    record Owned(StoredRow stored, Row renamed, boolean isClaim) implements Serializable {}
 
     Snapshot(StoreReader reader, SharedRows sharedRows) {
         this.reader = reader;

@@ -9,6 +9,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.ariadne.sim.text.BinaryText;
 import dev.ariadne.sim.text.StrictJson;
+import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A row as its store has it, but with a cell for each member of a JSON value, and without times. */
-final class StoredRow {
+@SuppressWarnings("serial")
+final class StoredRow implements Serializable {
     private static final String UUID = "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
     /** Matches a UUID, or a long word with a digit, which may be a generated key. */

@@ -3,11 +3,13 @@ package dev.ariadne.sim.effects;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
+import java.io.Serializable;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** One execution of a serial order without faults. It does not change once the learning has ended. */
-final class Trial {
+@SuppressWarnings("serial")
+final class Trial implements Serializable {
     final Operation operation;
     final List<Integer> order;
     final Pace pace;

@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.agent.install.ModuleAccess;
 import dev.ariadne.sim.file.MachinePaths;
+import dev.ariadne.sim.file.UsedFiles;
 import dev.ariadne.sim.library.TestJars;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.LoaderCache;
@@ -88,7 +89,7 @@ record Installation(
     }
 
     /** Launchers read libraries from their jar's directory. A top-level directory such as /tmp belongs to the simulated disk instead. */
-    static @Nullable Path readableFolderOf(Path jar) {
+    private static @Nullable Path readableFolderOf(Path jar) {
         Path folder = jar.getParent();
         return folder == null || folder.getNameCount() < 2 ? null : folder;
     }
@@ -105,6 +106,11 @@ record Installation(
         } catch (IOException e) {
             return NO_FILES;
         }
+    }
+
+    UsedFiles newUsedFiles() {
+        Path folder = jar == null ? null : readableFolderOf(jar);
+        return new UsedFiles(path -> folder != null && path.startsWith(folder));
     }
 
     Installation withFiles(List<Path> paths) {

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.file.UsedFiles;
+import dev.ariadne.sim.machine.RealInput.Extent;
 import dev.ariadne.sim.schedule.Steps;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +23,11 @@ public final class Inventory {
     private final Set<Integer> servers = new TreeSet<>();
     private final Set<Path> files = new LinkedHashSet<>();
     private final Set<String> entryClasses = new TreeSet<>();
+    private final Set<RealInput> declaredInputs = new LinkedHashSet<>();
+    private final List<UsedFiles> usedFiles = new ArrayList<>();
     private final Steps allSteps = new Steps();
+
+    private boolean recordsUsedFiles;
 
     public Inventory() {
         allSteps.openWindow(machines);
@@ -38,6 +44,40 @@ public final class Inventory {
         if (nativeProgram != null) {
             files.add(Path.of(nativeProgram));
         }
+    }
+
+    /** Declares a file on which the run depends although its processes may not read it, such as the program of a saved migration. */
+    public void addInput(RealInput input) {
+        declaredInputs.add(input);
+    }
+
+    /** Records the real files that the processes use. Most runs omit this work, because their results are not saved. */
+    public void recordUsedFiles() {
+        recordsUsedFiles = true;
+    }
+
+    /** Returns the collector for a new process, or null if the run does not record the files. */
+    @Nullable
+    UsedFiles usedFilesOf(Body body) {
+        if (!recordsUsedFiles) {
+            return null;
+        }
+        UsedFiles used = body instanceof Body.Installed installed
+                ? installed.installation().newUsedFiles()
+                : new UsedFiles(missing -> false);
+        usedFiles.add(used);
+        return used;
+    }
+
+    /** Returns the programs and the real files on which the run depends. The files that its processes use are known only if it has recorded them. */
+    public Set<RealInput> inputs() {
+        Set<RealInput> all = new LinkedHashSet<>(declaredInputs);
+        files.forEach(path -> all.add(new RealInput(Extent.TREE, path)));
+        for (UsedFiles used : usedFiles) {
+            used.accessed().forEach(path -> all.add(new RealInput(Extent.ENTRY, path)));
+            used.listed().forEach(path -> all.add(new RealInput(Extent.LISTING, path)));
+        }
+        return all;
     }
 
     void addServers(List<Integer> ids) {

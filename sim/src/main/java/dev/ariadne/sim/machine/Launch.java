@@ -52,9 +52,7 @@ public final class Launch {
      *     files next to its jar, and a build changes many of those.
      */
     public UsedFiles startOn(Machine machine) {
-        Path jar = body.installation().jar();
-        Path folder = jar == null ? null : Installation.readableFolderOf(jar);
-        UsedFiles used = new UsedFiles(path -> folder != null && path.startsWith(folder));
+        UsedFiles used = body.installation().newUsedFiles();
         machine.usedFiles = used;
         machine.install(program, arguments);
         machine.start();

@@ -1,79 +1,24 @@
 package dev.ariadne.sim.engine.batch;
 
-import com.google.common.collect.Maps;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
-import dev.ariadne.sim.agent.SharedClasses;
-import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.search.SweepProgress;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.loading.Checksums;
-import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.option.SimOption;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 
-/**
- * Declares to a {@link SweepProgress} everything on which a test's results depend. The checksums ignore the locations and times of files, so a fresh
- * build of the same code on another computer has the same version.
- */
+/** Declares to a {@link SweepProgress} everything on which a test's results depend. */
 final class ProgramVersion {
-    private static final List<SimOption> OPTIONS = List.of(
-            SimOption.STRICT,
-            SimOption.HOLD_MILLIS,
-            SimOption.FIELDS,
-            SimOption.DATA_RACES,
-            SimOption.LAG,
-            SimOption.WAKE_UPS,
-            SimOption.NATIVE,
-            SimOption.POSTGRES,
-            SimOption.REDIS,
-            SimOption.LINUX_PATH);
-
-    /** Matches the properties and variables that describe the computer or the job, and not the test. */
-    private static final Pattern OF_JOB = Pattern.compile(
-            "(java|jdk|sun|os|user|sim|surefire|org\\.gradle)\\..*|SIM_.*|basedir|HOME|HOSTNAME|PATH|PID|PWD|TMPDIR|USER|_");
-
     private final SweepProgress progress;
-    private final Path output;
-    private final Map<Path, String> checksums = new LinkedHashMap<>();
-
-    /** The values of the system properties and environment variables, by their names as they appear in a constant pool. */
-    private final Map<String, String> settings = new TreeMap<>();
+    private final TestChecksums checksums;
 
     ProgramVersion(SweepProgress progress, Runner runner, Options options) {
         this.progress = progress;
-        output = runner.folder.folder().toAbsolutePath().resolve("..").normalize();
-        System.getenv().forEach(this::addSetting);
-        System.getProperties().stringPropertyNames().forEach(name -> addSetting(name, System.getProperty(name, "")));
-        Class<?> test = runner.testClass().orElse(runner.getClass());
-        Hasher all = Hashing.murmur3_128().newHasher();
-        all.putUnencodedChars(runner.batchName() + " " + Runtime.version()).putBoolean(test.desiredAssertionStatus());
-        OPTIONS.forEach(option -> all.putUnencodedChars(options.get(option).toString()));
-        // ClassPath needs the agent, without which no test has machines or a sweep.
-        for (Path entry : Agent.tryInstall() ? ClassPath.visibleEntries(test.getClassLoader()) : List.<Path>of()) {
-            all.putUnencodedChars(checksums.computeIfAbsent(entry, this::checksumOf));
-        }
-        progress.dependsOn(all.hash().toString());
-    }
-
-    private void addSetting(String name, String value) {
-        if (!OF_JOB.matcher(name).matches()) {
-            settings.merge("\1\0" + (char) name.length() + name, value, String::concat);
-        }
+        checksums = new TestChecksums(runner, options);
+        progress.dependsOn(checksums.ofTest);
     }
 
     /** Adds the programs that a run has started from files outside the test's class path. */
@@ -81,40 +26,14 @@ final class ProgramVersion {
         for (Path file : run instanceof Ended ended
                 ? Simulator.of(ended.sim()).inventory().files()
                 : Set.<Path>of()) {
-            if (!checksums.containsKey(file)) {
-                progress.dependsOn(checksums.computeIfAbsent(file, this::checksumOf));
+            if (!checksums.covers(file)) {
+                progress.dependsOn(checksums.of(file));
             }
         }
         if (spec.isUnchangedRecording()) {
             progress.calmRunEnded(
                     run.seed() + String.join("", spec.given().knobs().keySet()),
                     run.trace().hashText());
-        }
-    }
-
-    private String checksumOf(Path entry) {
-        Hasher hasher = Hashing.murmur3_128().newHasher();
-        try {
-            List<Path> files = Checksums.filesOf(entry).stream()
-                    .filter(file -> !file.toString().endsWith(ProgressFile.SUFFIX))
-                    .filter(file -> !(output.startsWith(entry) && file.startsWith(output)))
-                    .toList();
-            hasher.putUnencodedChars(Checksums.of(entry, files));
-            for (Path file : files) {
-                addSettings(file, entry.relativize(file).toString(), hasher);
-            }
-        } catch (IOException e) {
-            System.err.println("warning: cannot read " + entry + ", so the results of earlier jobs do not count: " + e);
-            hasher.putLong(System.nanoTime());
-        }
-        return hasher.hash().toString();
-    }
-
-    /** A setting counts if a class names it. Most other settings differ from job to job. */
-    private void addSettings(Path file, String name, Hasher hasher) throws IOException {
-        if (name.endsWith(".class") && !SharedClasses.contains(name)) {
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            hasher.putUnencodedChars(Maps.filterKeys(settings, text::contains).toString());
         }
     }
 }

@@ -77,6 +77,7 @@ public final class TestParts {
         this.testClass = testClass;
         replay = runner.replay;
         folder = runner.folder;
+        runner.saveEffectsIn(new EffectsFiles(runner, options));
         kept = new KeptPlans(runner);
         diagnoser = new Diagnoser(runner, options.shrinkBudget(false), options);
     }

@@ -99,10 +99,14 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
 
     /** Replaces a file atomically, so that no reader sees a partly written file, even if this process is killed. */
     public static void writeAtomically(Path file, String text) throws IOException {
+        writeAtomically(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static void writeAtomically(Path file, byte[] bytes) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path unfinished = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid());
-        Files.write(unfinished, text.getBytes(StandardCharsets.UTF_8));
+        Files.write(unfinished, bytes);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     }
 

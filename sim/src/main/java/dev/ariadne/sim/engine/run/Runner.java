@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.SavedEffects;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
@@ -96,6 +97,9 @@ public abstract class Runner {
                                 (plans == null ? folder : folder.movedTo(plans)).save(plans().toSave(run)))
                         .text();
     }
+
+    /** Has no effect on a runner whose runs cannot check their effects. */
+    public void saveEffectsIn(SavedEffects saved) {}
 
     public Plans plans() {
         return new Plans();

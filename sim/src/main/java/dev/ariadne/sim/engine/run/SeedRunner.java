@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.References;
+import dev.ariadne.sim.harness.SavedEffects;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
@@ -99,6 +100,11 @@ public final class SeedRunner extends Runner {
     }
 
     @Override
+    public void saveEffectsIn(SavedEffects saved) {
+        references.saveEffectsIn(saved);
+    }
+
+    @Override
     public void poll() {
         EarlyReference early = earlyReference;
         if (early != null) {
@@ -150,7 +156,9 @@ public final class SeedRunner extends Runner {
             RunSpec first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {
         if (!isWarm && test.isIsolated()) {
             warmUpWith(
-                    new EarlyReference(threads, run -> needsReference.getAsBoolean() && run.hasLargeProgram() && !run.racesRequests()),
+                    new EarlyReference(
+                            threads,
+                            run -> needsReference.getAsBoolean() && run.hasLargeProgram() && !run.racesRequests()),
                     first,
                     trace,
                     listener);

@@ -194,6 +194,14 @@ final class FileRules {
         }) {
             rules.answerRequired(method, "FileHooks" + Rules.nameOf(method).substring(method.indexOf('.')));
         }
+        for (String method : new String[] {
+            "java/nio/file/Files.provider(" + nio + "Path;)" + nio + "spi/FileSystemProvider;",
+            "java/nio/channels/FileChannel.open(" + nio + "Path;Ljava/util/Set;[" + nio
+                    + "attribute/FileAttribute;)Ljava/nio/channels/FileChannel;"
+        }) {
+            rules.enter(method, "RealFileReads.uses");
+            rules.require(method);
+        }
         rules.read("java/nio/file/TempFileHelper.tmpdir", "FileHooks.temporaryDirectory");
         rules.callWithin(
                 "java/nio/file/Files.readAllBytes(" + nio + "Path;)[B",

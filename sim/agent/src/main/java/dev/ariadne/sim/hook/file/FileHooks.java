@@ -47,7 +47,9 @@ public class FileHooks {
      */
     public static boolean isOurs(File file) {
         Objects.requireNonNull(file); // Unsafe would crash the JVM
-        return Guest.isHere() && ((String) Guest.UNSAFE.getReference(file, PATH)).indexOf(0) < 0;
+        String path = (String) Guest.UNSAFE.getReference(file, PATH);
+        RealFileReads.usesName(path);
+        return Guest.isHere() && path.indexOf(0) < 0;
     }
 
     // Queries.

@@ -59,6 +59,7 @@ public class StreamHooks {
     // Opening: the private methods that the constructors call.
 
     public static boolean open(FileInputStream stream, String path) throws FileNotFoundException {
+        RealFileReads.usesName(path);
         Guest guest = Guest.current();
         if (guest == null || guest.files().isOutside(path)) {
             return false;
@@ -78,6 +79,7 @@ public class StreamHooks {
 
     /** @param mode a bit mask: 1 for reading, 2 for reading and writing, 4 for O_SYNC and 8 for O_DSYNC */
     public static boolean open(RandomAccessFile stream, String path, int mode) throws FileNotFoundException {
+        RealFileReads.usesName(path);
         Guest guest = Guest.current();
         boolean reads = (mode & 1) != 0;
         if (guest == null || (reads && guest.files().isOutside(path))) {
