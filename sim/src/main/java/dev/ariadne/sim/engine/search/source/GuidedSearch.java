@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Chooses the runs of a batch based on what earlier runs have reached. The search keeps the plans that reached each {@linkplain Signals signal}. It
  * picks the signal with the fewest visits, and continues one of its plans from that point with different random choices. The cost of finding a bug
  * that needs several rare events is then about the sum of the costs of those events, instead of their product.
+ *
+ * <p>The sweep cannot replace this search, because it sees no steps in a {@code Host} program. In {@code SearchTest}, the bug
+ * {@code four_interrupted_compactions} is found with guidance and missed without it.
  */
 public final class GuidedSearch implements Scheduler.Source {
     /** Exceeds the sum of the other weights, so that the continuations get the half of the runs that they may have. */
