@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Removes faults from a failing run, and moves the later faults so that they still hit the same code; see {@link FaultAnchors}. */
+/**
+ * Removes faults from a failing run, and moves the later faults so that they still hit the same code; see {@link FaultAnchors}. Without this
+ * shrinker, the incident {@code Profiles} keeps three faults instead of two.
+ */
 public final class AnchoredShrinker {
     private final Variants variants;
     private final Ended failed;

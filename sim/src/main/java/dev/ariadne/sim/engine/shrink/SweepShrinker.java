@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for a smaller plan with the same failure when a shrunk plan still has several faults. Some of those faults often only move the program
- * to the step that the last one hits, and the sweep can aim at that step directly.
+ * to the step that the last one hits, and the sweep can aim at that step directly. Without this shrinker, the incident {@code Catalogs} keeps four
+ * faults instead of three.
  */
 public final class SweepShrinker implements RunSource {
     private static final int RUNS_MAX = 60;
