@@ -1,7 +1,6 @@
 package dev.ariadne.sim.hook.file;
 
 import dev.ariadne.sim.hook.Guest;
-import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -11,20 +10,32 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the real files that the code of simulated tests uses outside the machines, such as a schema that a test method reads. A saved result of a
- * test depends on them. The collection covers the whole JVM, because a static field can keep a file's content from one test to the next.
+ * Collects the real files that the methods of simulated tests use outside the machines, such as a schema. A saved result of a test depends on
+ * them. The collection covers the whole JVM, because a static field can keep a file's content from one test to the next.
+ *
+ * <p>The agent calls these hooks while it reads its cache for a class that is being loaded, so they must not load any class themselves. That
+ * excludes a {@code StackWalker}.
  */
 public final class RealFileReads {
-    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    private static final String ARIADNE = "dev.ariadne.sim.";
+    private static final String HOOKS = ARIADNE + "hook.";
     private static final Set<String> PATHS = ConcurrentHashMap.newKeySet();
+    private static final Set<Thread> TEST_THREADS = ConcurrentHashMap.newKeySet();
 
     static {
-        // The agent reads its cache while it rewrites a class, so the classes that walk a stack must already be loaded
-        // then.
-        isCalledByTest();
+        isCalledByTest(); // loads the classes that it needs
     }
 
     private RealFileReads() {}
+
+    /** Declares that the current thread runs a test method until it calls {@link #testEnds}. */
+    public static void testBegins() {
+        TEST_THREADS.add(Thread.currentThread());
+    }
+
+    public static void testEnds() {
+        TEST_THREADS.remove(Thread.currentThread());
+    }
 
     /** Returns the paths as the tests have written them. They include directories and missing files. */
     public static List<String> all() {
@@ -32,7 +43,7 @@ public final class RealFileReads {
     }
 
     public static void uses(@Nullable Path path) {
-        if (Guest.current() == null && path != null && path.getFileSystem() == FileSystems.getDefault()) {
+        if (isInTest() && path != null && path.getFileSystem() == FileSystems.getDefault()) {
             usesName(path.toString());
         }
     }
@@ -42,18 +53,25 @@ public final class RealFileReads {
     }
 
     static void usesName(String path) {
-        if (Guest.current() == null && !PATHS.contains(path) && isCalledByTest()) {
+        if (isInTest() && !PATHS.contains(path) && isCalledByTest()) {
             PATHS.add(path);
         }
     }
 
-    /** Skips the frames of the JDK and of the hooks, which have no class loader. */
+    private static boolean isInTest() {
+        Thread thread = Thread.currentThread();
+        return Guest.of(thread) == null && TEST_THREADS.contains(thread);
+    }
+
+    /** Ariadne's own files, such as its caches, change in every job. */
     private static boolean isCalledByTest() {
-        return STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
-                .filter(type ->
-                        type.getClassLoader() != null && type.getClassLoader() != ClassLoader.getPlatformClassLoader())
-                .findFirst()
-                .filter(ProgramLoaders::isProgram)
-                .isPresent());
+        for (StackTraceElement frame : new Throwable().getStackTrace()) {
+            String module = frame.getModuleName();
+            boolean isOfJdk = module != null && (module.startsWith("java.") || module.startsWith("jdk."));
+            if (!isOfJdk && !frame.getClassName().startsWith(HOOKS)) {
+                return !frame.getClassName().startsWith(ARIADNE);
+            }
+        }
+        return false;
     }
 }
