@@ -182,9 +182,10 @@ class SweepTest {
                 .contains("Only tried on earlier code")
                 .doesNotContain("earlier jobs");
 
-        Path file = Files.write(folder.resolve("SweepSamples.correct.progress"), new byte[] {-1, 0, -2});
+        Files.write(folder.resolve("SweepSamples.correct.progress"), new byte[] {-1, 0, -2});
         assertThat(samples.failures("correct", options)).isEmpty();
         assertThat(samples.summary("correct")).isEqualTo(first);
+        Path file = Files.createFile(folder.resolve("file"));
         assertThat(report("correct", "progress=" + file)).endsWith("is a file; name a folder");
     }
 

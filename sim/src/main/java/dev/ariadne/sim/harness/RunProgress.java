@@ -55,11 +55,12 @@ public final class RunProgress {
     }
 
     /**
-     * Returns whether a failure shows a mistake in the test's setup: the run has not started its servers, or no operation of its workloads has succeeded.
+     * Returns whether a failure shows a mistake in the test's setup: the run has not started its servers, or the operation of a workload never
+     * succeeds. An early assertion does not count, because later runs continue past it and can find other bugs.
      *
      * @param followsFault whether a fault may explain the failure
      */
     public boolean hasFailedInSetup(boolean followsFault) {
-        return isInSetup && (hasUselessOperation || !followsFault);
+        return hasUselessOperation || (isInSetup && !followsFault);
     }
 }

@@ -449,7 +449,7 @@ class EffectsRulesTest {
         "random rows, .ignoring(\"line\")",
         "interest, by different amounts",
         "limit, is not the sum",
-        "broken, fails without faults: returned 500"
+        "broken, a request returned 500 without faults"
     })
     void effects_that_cannot_be_learned_fail_with_a_remedy(String behaviour, String message) {
         assertThatIllegalStateException()

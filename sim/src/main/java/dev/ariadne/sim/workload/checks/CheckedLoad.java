@@ -16,11 +16,11 @@ import dev.ariadne.sim.effects.SetupCheck;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.text.Quantities;
-import dev.ariadne.sim.workload.load.Phase;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.load.EffectsReference;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
+import dev.ariadne.sim.workload.load.Phase;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,8 +90,11 @@ public final class CheckedLoad {
             learning.result().accept(Learner.learn(settings, service));
         } else if (reference instanceof EffectsReference.Checking checking) {
             load.harness().schedule().calm();
-            Supplier<EffectsCheck> usual = () -> new EffectsCheck(settings, service, checking.learned().apply(load.name()));
-            EffectsCheck check = learnsEffects(load.harness()) ? learnForRaces(load.harness(), settings, service).orElseGet(usual) : usual.get();
+            Supplier<EffectsCheck> usual =
+                    () -> new EffectsCheck(settings, service, checking.learned().apply(load.name()));
+            EffectsCheck check = learnsEffects(load.harness())
+                    ? learnForRaces(load.harness(), settings, service).orElseGet(usual)
+                    : usual.get();
             return Optional.of(new CheckedLoad(load, service, check, effects.declaration()));
         }
         return Optional.empty();
@@ -108,7 +111,6 @@ public final class CheckedLoad {
         List<String> lines = new ArrayList<>(List.of("The first operation of " + settings.workload() + " succeeded:"));
         SetupCheck.run(settings, service).forEach(line -> lines.add("  " + line));
         harness.announce(lines);
-        harness.operationSucceeded();
         harness.enter(new Phase("learning", 0));
         try {
             return Optional.of(harness.asReference(() -> Learner.learnForRaces(settings, service)));
@@ -186,7 +188,8 @@ public final class CheckedLoad {
                 check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
         harness.effectsChecked(result);
         if (result.differences().isEmpty()) {
-            harness.announce(List.of("The data is right after " + Quantities.count(result.summary().races(), "race") + " between requests."));
+            harness.announce(List.of("The data is right after "
+                    + Quantities.count(result.summary().races(), "race") + " between requests."));
         }
         for (Difference difference : result.differences()) {
             harness.world().trace().attach(difference.data());
