@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.cause;
 
 import com.google.common.base.CharMatcher;
+import dev.ariadne.sim.text.SqlText;
 import dev.ariadne.sim.world.Activity;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +36,7 @@ final class Excerpts {
 
     /** Returns the start of an excerpt's payload in quotation marks, or "binary data". */
     static String quote(String excerpt) {
-        return isBinary(excerpt) ? "binary data" : '"' + clip(payload(excerpt), QUOTED_MAX) + '"';
+        return isBinary(excerpt) ? "binary data" : '"' + shorten(payload(excerpt), QUOTED_MAX) + '"';
     }
 
     /** Describes an activity in at most the given length, without binary data and without the client's port, which differs between runs. */
@@ -43,7 +44,13 @@ final class Excerpts {
         boolean isToClient = activity.kind() == Activity.Kind.RESPONSE || activity.kind() == Activity.Kind.ACCEPT;
         String target = isToClient ? PORT.matcher(activity.target()).replaceFirst("") : activity.target();
         String text = activity.bytes() > 0 && isBinary(activity.text()) ? "" : activity.text();
-        return clip(activity.showing(target, text).description(), length);
+        return SqlText.isStatement(text)
+                ? activity.showing(target, SqlText.shorten(text, QUOTED_MAX)).description()
+                : clip(activity.showing(target, text).description(), length);
+    }
+
+    private static String shorten(String payload, int length) {
+        return SqlText.isStatement(payload) ? SqlText.shorten(payload, length) : clip(payload, length);
     }
 
     /** Returns whether most of the payload is unprintable. */

@@ -127,7 +127,7 @@ final class LostCommits implements CauseFinder {
     private static @Nullable Transaction partialRetryOf(
             Transaction lost, List<Transaction> writers, DisputedValues disputed) {
         for (Step write : lost.writes()) {
-            String text = write.statement().text();
+            String text = write.statement().wholeText();
             List<Transaction> repeating = writers.stream()
                     .filter(other ->
                             !other.equals(lost) && other.writes().stream().anyMatch(step -> isSame(step, write)))
@@ -144,7 +144,7 @@ final class LostCommits implements CauseFinder {
 
     private static boolean isSame(Step one, Step other) {
         return one.statement().sql.equals(other.statement().sql)
-                && one.statement().text().equals(other.statement().text());
+                && one.statement().wholeText().equals(other.statement().wholeText());
     }
 
     /** Returns the writes without their values. */

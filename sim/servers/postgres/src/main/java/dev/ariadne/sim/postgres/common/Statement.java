@@ -3,6 +3,7 @@ package dev.ariadne.sim.postgres.common;
 import dev.ariadne.sim.linux.server.SqlWords;
 import dev.ariadne.sim.linux.server.Texts;
 import dev.ariadne.sim.text.BinaryText;
+import dev.ariadne.sim.text.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -136,8 +137,13 @@ public final class Statement {
         return "";
     }
 
-    /** Returns the statement on one line, with the values of its parameters. */
+    /** Returns the statement on one line, with the values of its parameters. A long statement is shortened. */
     public String text() {
+        return SqlText.shorten(wholeText(), TEXT_MAX);
+    }
+
+    /** Returns the statement with the values of its parameters. Only long values are shortened. */
+    String wholeText() {
         StringBuilder text = new StringBuilder();
         int end = 0;
         for (SqlToken token : SqlToken.split(sql)) {
@@ -149,7 +155,7 @@ public final class Statement {
                             : token.text());
             end = token.end();
         }
-        return Texts.clip(text.toString(), TEXT_MAX);
+        return text.toString();
     }
 
     /** Returns the whole statement, its parameters, and its result if that is a single row. Binary values also appear as text. */
@@ -188,9 +194,9 @@ public final class Statement {
         return text.equalsIgnoreCase(result) ? text : text + " -> " + result;
     }
 
-    /** Names the statement in a sentence. */
+    /** Names the statement in a sentence. The sentence can become the message of a violation, so its form must not change. */
     public String task() {
-        return "the statement \"" + text() + "\"";
+        return "the statement \"" + Texts.clip(wholeText(), TEXT_MAX) + "\"";
     }
 
     /** Returns whether a statement fails if another session is connected to the database that it names. */
