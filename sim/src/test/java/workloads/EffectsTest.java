@@ -68,6 +68,9 @@ class EffectsTest {
         String finding = "Two concurrent copies of the operation of app left extra rows in job";
 
         assertThat(report).contains(finding);
+        assertThat(Path.of("target/sim/EffectsTest$Samples.unlocked/coverage.html"))
+                .content()
+                .containsSubsequence("unlocked failed</h1>", "<b>failure</b>", finding, "<h2>Effects of app");
         assertThat(SAMPLES.failures("unlocked", "shrink=0", "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", report)))
                 .singleElement()
                 .asString()
@@ -100,7 +103,11 @@ class EffectsTest {
         assertThat(SAMPLES.failures("locked")).isEmpty();
         assertThat(Path.of("target/sim/EffectsTest$Samples.locked/coverage.html"))
                 .content()
-                .contains("job: name=&lt;i&gt;{id}", "Its repetition returned, and changed no data");
+                .containsSubsequence(
+                        "<h1>EffectsTest$Samples.locked passed</h1>",
+                        "<b>job</b> <code>0 rows</code> → <code>1 row</code>",
+                        "name=</i><code>&lt;i&gt;{id}",
+                        "Its repetition returned, and changed no data");
     }
 
     @Test

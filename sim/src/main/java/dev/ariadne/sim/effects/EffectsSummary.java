@@ -3,9 +3,9 @@ package dev.ariadne.sim.effects;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
-import com.google.common.collect.Streams;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Specification.Effect;
+import dev.ariadne.sim.observe.RowChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,16 @@ public record EffectsSummary(
         long races) {
     /** The result and the changes of a request, and those of its repetition. */
     public record OfRequest(
-            String name, String result, List<String> changes, String resultAgain, List<String> changesAgain) {}
+            String name, String result, Changes changes, String resultAgain, Changes changesAgain) {}
+
+    /**
+     * The data that one request changes.
+     *
+     * @param owned the changes of the operation's own rows
+     * @param unowned the numbers of the rows without an owner that the request adds
+     * @param shared the amounts that the request adds to shared rows
+     */
+    public record Changes(List<RowChange> owned, List<RowChange> unowned, List<RowChange> shared) {}
 
     static EffectsSummary of(
             Specification specification,
@@ -104,18 +113,13 @@ public record EffectsSummary(
                 operations.stream().filter(each -> each.isRace).count());
     }
 
-    private static List<String> changes(Specification specification, int step, int copies) {
+    private static Changes changes(Specification specification, int step, int copies) {
         Effect before = specification.after(step, copies - 1);
         Effect after = specification.after(step, copies);
         Counts common = after.common().minus(before.common());
-        return Streams.concat(
-                        new RowDiff(before.owned(), after.owned())
-                                .lines.stream()
-                                        .map(line -> line.label() + " (" + line.before() + " → " + line.after() + ")"),
-                        new RowDiff(Counts.NONE, common.filter(Row::isWhole))
-                                .lines.stream().map(line -> line.label() + " (" + line.after() + ", without an owner)"),
-                        new RowDiff(Counts.NONE, common.filter(row -> !row.isWhole()))
-                                .lines.stream().map(line -> line.label() + " (" + line.after() + ")"))
-                .toList();
+        return new Changes(
+                new RowDiff(before.owned(), after.owned()).changes(),
+                new RowDiff(Counts.NONE, common.filter(Row::isWhole)).changes(),
+                new RowDiff(Counts.NONE, common.filter(row -> !row.isWhole())).changes());
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.io.Serializable;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that {@link Counts} counts, without the values that identify an operation.
@@ -44,8 +46,12 @@ record Row(String table, String sharedRow, Map<String, String> cells) implements
                 column -> !Objects.equals(cells.get(column), other.cells.get(column)));
     }
 
+    String wholeValueOf(String column) {
+        return cells.getOrDefault(column, "null");
+    }
+
     String valueOf(String column) {
-        return Ascii.truncate(cells.getOrDefault(column, "null").replaceAll("\\s+", " "), VALUE_LENGTH_MAX, "...");
+        return Ascii.truncate(wholeValueOf(column).replaceAll("\\s+", " "), VALUE_LENGTH_MAX, "...");
     }
 
     /** Names the row by its values. Those that distinguish it from the other rows come first, and the masked ones last. */
@@ -54,12 +60,21 @@ record Row(String table, String sharedRow, Map<String, String> cells) implements
             return place() + " of " + sharedRow
                     + (isNumber() || cells.isEmpty() ? "" : " = " + String.join("", cells.values()));
         }
+        return columnsAmong(others)
+                .map(column -> column + "=" + valueOf(column))
+                .collect(Collectors.joining(", ", table + ": ", ""));
+    }
+
+    /** Returns the whole values, in the order of {@link #describeAmong}. */
+    Map<String, String> cellsAmong(Counts others) {
+        return Maps.toMap(columnsAmong(others).toList(), this::wholeValueOf);
+    }
+
+    private Stream<String> columnsAmong(Counts others) {
         return cells.keySet().stream()
                 .sorted(Comparator.comparing((String column) -> valueOf(column).matches("<(key|time)>|\\*|"))
                         .thenComparing(column -> others.rows()
                                 .noneMatch(other -> other.table.equals(table)
-                                        && differences(other).contains(column))))
-                .map(column -> column + "=" + valueOf(column))
-                .collect(Collectors.joining(", ", table + ": ", ""));
+                                        && differences(other).contains(column))));
     }
 }

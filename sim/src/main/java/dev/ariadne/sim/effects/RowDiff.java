@@ -2,9 +2,11 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.check.Direction;
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.observe.RowChange;
 import dev.ariadne.sim.text.Quantities;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +41,8 @@ final class RowDiff {
         }
     }
 
-    record Line(Kind kind, String table, String label, String before, String after, Evidence evidence) {}
+    /** @param whole creates the same difference with whole values, which only the pages need */
+    record Line(Kind kind, String table, String label, String before, String after, Evidence evidence, Supplier<RowChange> whole) {}
 
     RowDiff(Counts before, Counts after) {
         Counts change = after.minus(before);
@@ -61,12 +65,38 @@ final class RowDiff {
                                     evidenceOf(
                                             row.table(),
                                             column,
-                                            Direction.ofValues(other.valueOf(column), row.valueOf(column)))))),
+                                            Direction.ofValues(other.valueOf(column), row.valueOf(column))),
+ () -> changeOfCell(row, other, column)))),
                     () -> addCounts(
                             row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
             changed.ifPresent(added::remove);
         }
         added.forEach(row -> addCounts(Kind.EXTRA, row, before, after));
+    }
+
+    private static RowChange changeOfCell(Row before, Row after, String column) {
+        return new RowChange(
+                before.table(),
+                column,
+                before.table() + "." + column,
+                ImmutableMap.of(),
+                before.wholeValueOf(column),
+                after.wholeValueOf(column));
+    }
+
+    private static RowChange changeOfCount(Row row, Counts before, Counts after) {
+        Counts all = before.plus(after);
+        return new RowChange(
+                row.table(),
+                row.isWhole() ? "" : String.join("", row.cells().keySet()),
+                row.isWhole() ? row.table() : row.describeAmong(all),
+                row.isWhole() ? row.cellsAmong(all) : ImmutableMap.of(),
+                count(row, before.get(row)),
+                count(row, after.get(row)));
+    }
+
+    List<RowChange> changes() {
+        return lines.stream().map(line -> line.whole.get()).toList();
     }
 
     private void addCounts(Kind kind, Row row, Counts before, Counts after) {
@@ -76,7 +106,8 @@ final class RowDiff {
                 row.describeAmong(before.plus(after)),
                 count(row, before.get(row)),
                 count(row, after.get(row)),
-                evidenceOf(kind, row, before.get(row), after.get(row))));
+                evidenceOf(kind, row, before.get(row), after.get(row)),
+ () -> changeOfCount(row, before, after)));
     }
 
     private static Evidence evidenceOf(Kind kind, Row row, BigDecimal before, BigDecimal after) {
@@ -129,15 +160,15 @@ final class RowDiff {
     }
 
     List<String> sideBySide(String left, String right) {
-        List<Line> all = new ArrayList<>(List.of(new Line(Kind.CHANGED, "", "", left, right, Evidence.NONE)));
-        all.addAll(lines);
         int labels = Math.min(
                 LABEL_LENGTH_MAX,
-                all.stream().mapToInt(line -> line.label.length()).max().orElseThrow());
-        int values = all.stream().mapToInt(line -> line.before.length()).max().orElseThrow();
-        return all.stream()
-                .map(line -> "  " + Strings.padEnd(Ascii.truncate(line.label, LABEL_LENGTH_MAX, "..."), labels, ' ')
-                        + "   " + Strings.padEnd(line.before, values, ' ') + "   " + line.after)
+                lines.stream().mapToInt(line -> line.label.length()).max().orElse(0));
+        int values = lines.stream().mapToInt(line -> line.before.length()).reduce(left.length(), Math::max);
+        return Stream.concat(
+                        Stream.of(List.of("", left, right)),
+                        lines.stream().map(line -> List.of(line.label, line.before, line.after)))
+                .map(cells -> "  " + Strings.padEnd(Ascii.truncate(cells.get(0), LABEL_LENGTH_MAX, "..."), labels, ' ')
+                        + "   " + Strings.padEnd(cells.get(1), values, ' ') + "   " + cells.get(2))
                 .toList();
     }
 }

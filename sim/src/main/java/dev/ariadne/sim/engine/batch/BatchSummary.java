@@ -5,6 +5,8 @@ import com.google.common.collect.Iterables;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.Finding;
+import dev.ariadne.sim.engine.report.CoveragePage;
+import dev.ariadne.sim.engine.report.CoveragePage.ListedFinding;
 import dev.ariadne.sim.engine.report.SweepSummary;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.Runner;
@@ -36,16 +38,27 @@ final class BatchSummary {
         details = "Coverage: " + coveragePage.orElse(runner.folder.pathOf(SeedBatch.SUMMARY_FILE));
     }
 
-    private String headline() {
-        BatchReport report = results.tally.report();
+    private String result() {
         List<Long> seeds = results.failures().stream()
                 .flatMap(finding -> finding.seeds().stream())
                 .sorted()
                 .toList();
-        String result = results.failures().isEmpty()
+        return results.failures().isEmpty()
                 ? results.count(results.seedsRun - results.skippedRuns()) + " passed"
                 : results.failed(seeds, results.statistics().failures());
-        return runner.folder.test() + ": " + result + " (" + Quantities.count(report.events(), "event") + ", "
+    }
+
+    /** @param rejection the reason if the batch fails as a whole */
+    CoveragePage.Verdict verdict(Optional<String> rejection) {
+        return new CoveragePage.Verdict(
+                rejection.isEmpty() && results.failures().isEmpty(),
+                rejection.orElseGet(this::result),
+                listed(List.of()));
+    }
+
+    private String headline() {
+        BatchReport report = results.tally.report();
+        return runner.folder.test() + ": " + result() + " (" + Quantities.count(report.events(), "event") + ", "
                 + Quantities.count(report.nanos() / 1_000_000_000, "simulated second") + ", "
                 + results.coverage.fileSystems() + "hash " + report.hash() + ")";
     }
@@ -146,20 +159,7 @@ final class BatchSummary {
         List<String> lines = new ArrayList<>();
         List<Finding> questions = results.findings.of(Severity.QUESTION);
         List<Finding> omitted = questions.stream().skip(questionsMax).toList();
-        for (Finding finding : Iterables.filter(results.findings.all(), each -> !omitted.contains(each))) {
-            lines.add(lineOf(
-                    results.findings.isUnsaved(finding)
-                            ? "unsaved"
-                            : finding.severity.name().toLowerCase(Locale.ROOT),
-                    finding.id,
-                    Ascii.truncate(finding.first.summary(), FINDING_WIDTH, "...") + " (" + remarksOn(finding) + ")"));
-        }
-        for (FindingId id : results.findings.stale()) {
-            lines.add(lineOf(
-                    "stale",
-                    id,
-                    "No run has shown this finding. If it is fixed, remove it from " + AcceptedFile.NAME + "."));
-        }
+        listed(omitted).forEach(finding -> lines.add(lineOf(finding)));
         if (!questions.isEmpty()) {
             lines.add("A question does not fail the test. Read "
                     + (omitted.isEmpty() ? "the details" : "all " + questions.size() + " questions") + " in "
@@ -172,8 +172,25 @@ final class BatchSummary {
         return lines;
     }
 
-    private static String lineOf(String label, FindingId id, String text) {
-        return String.format(Locale.ROOT, "%-8s %-11s  %s", label, id, text);
+    private List<ListedFinding> listed(List<Finding> omitted) {
+        List<ListedFinding> listed = new ArrayList<>();
+        for (Finding finding : Iterables.filter(results.findings.all(), each -> !omitted.contains(each))) {
+            String label = results.findings.isUnsaved(finding)
+                    ? "unsaved"
+                    : finding.severity.name().toLowerCase(Locale.ROOT);
+            listed.add(new ListedFinding(label, finding.id, finding.first.summary(), remarksOn(finding)));
+        }
+        for (FindingId id : results.findings.stale()) {
+            String advice = "No run has shown this finding. If it is fixed, remove it from " + AcceptedFile.NAME + ".";
+            listed.add(new ListedFinding("stale", id, advice, ""));
+        }
+        return listed;
+    }
+
+    private static String lineOf(ListedFinding finding) {
+        return String.format(Locale.ROOT, "%-8s %-11s  ", finding.label(), finding.id())
+                + Ascii.truncate(finding.text(), FINDING_WIDTH, "...")
+                + (finding.remarks().isEmpty() ? "" : " (" + finding.remarks() + ")");
     }
 
     private String remarksOn(Finding finding) {

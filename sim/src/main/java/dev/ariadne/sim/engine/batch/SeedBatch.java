@@ -184,20 +184,28 @@ public final class SeedBatch {
                 results,
                 copy);
         resultsFile.write();
+        writeCoveragePage(Optional.empty());
+        return results;
+    }
+
+    /** @param rejection the reason if the batch fails as a whole */
+    private void writeCoveragePage(Optional<String> rejection) {
+        BatchResults results = outcome();
+        CoveragePage.Verdict verdict = summary().verdict(rejection);
         if (results.codeCoverage != null) {
             runner.folder.write(
                     COVERAGE_PAGE,
                     CoveragePage.html(
                             runner.folder.test(),
+                            verdict,
                             results.codeCoverage,
                             results.progressLines(),
                             results.tolerated.lines(),
                             results.effects,
                             ProjectSources.ofCurrentModule()));
         } else if (!results.effects.isEmpty()) {
-            runner.folder.write(COVERAGE_PAGE, CoveragePage.html(runner.folder.test(), results.effects));
+            runner.folder.write(COVERAGE_PAGE, CoveragePage.html(runner.folder.test(), verdict, results.effects));
         }
-        return results;
     }
 
     private BatchResults search(BiConsumer<RunResult, Finding> onFailure) {
@@ -345,9 +353,10 @@ public final class SeedBatch {
         return failure;
     }
 
-    /** Records in the JSON results that a batch which has run fails as a whole, for example because it has exercised too little. */
+    /** Records in the JSON results and on the coverage page that a completed batch fails as a whole, for example because it has exercised too little. */
     public void reject(String reason) {
         Objects.requireNonNull(resultsFile).reject(reason);
+        writeCoveragePage(Optional.of(reason.lines().findFirst().orElse("")));
     }
 
     /** Signals that a shard has no seeds, so that a test framework skips the test. */

@@ -2,9 +2,11 @@ package dev.ariadne.sim.engine.report;
 
 import com.google.common.html.HtmlEscapers;
 import dev.ariadne.sim.engine.cause.SourceFile;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.search.OmittedSteps.Omitted;
 import dev.ariadne.sim.engine.search.SweepCoverage.Report;
 import dev.ariadne.sim.engine.search.SweepCoverage.StepReport;
+import dev.ariadne.sim.story.RowsHtml;
 import dev.ariadne.sim.text.Quantities;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -14,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Renders the user's source with the faults that each line has met, and with the timeouts and error handlers that were never used. */
+/**
+ * Renders the verdict of a test, the effects of its requests, and the user's source. It marks the faults that each line has met, and the timeouts and
+ * error handlers that were never used.
+ */
 public final class CoveragePage {
     private static final String PAGE = """
             <!doctype html>
@@ -35,8 +40,14 @@ public final class CoveragePage {
             td div { padding: .1rem 0 .3rem; white-space: normal; }
             span { display: inline-block; margin: .1rem .3rem .1rem 0; padding: 0 .5em; border-radius: .3em; font: .75rem/1.6 system-ui, sans-serif; }
             .all { background: #2a94; } .some { background: #eb05; } .none { background: #e444; }
-            </style>
-            <h1>Fault coverage of %1$s</h1>
+            h3 { margin: 0; font: 600 .95rem/1.5 ui-monospace, monospace; }
+            #verdict { padding: .1rem 1rem; border-left: .4rem solid #2a9; background: #2a92; }
+            #verdict.failed { border-color: #e44; background: #e442; }
+            .request { margin: .8rem 0; padding: .5rem .8rem; border: 1px solid #8886; border-radius: .4rem; }
+            .request p { margin: .3rem 0 .1rem; }
+            .change { padding-left: .6rem; margin: .2rem 0 .2rem .3rem; border-left: 2px solid #8886; font-size: .9rem; }
+            .fact { display: inline-block; max-width: 100%%; margin-right: .8em; vertical-align: top; }
+            %3$s</style>
             %2$s
             </html>
             """;
@@ -51,6 +62,16 @@ public final class CoveragePage {
 
     private final Line ofLibraries = new Line();
     private final StringBuilder body = new StringBuilder();
+
+    /**
+     * The result of a test.
+     *
+     * @param reason says how many runs have passed or failed, or why the test fails as a whole
+     */
+    public record Verdict(boolean isPassed, String reason, List<ListedFinding> findings) {}
+
+    /** @param label the severity of the finding, or its state in the file of accepted findings */
+    public record ListedFinding(String label, FindingId id, String text, String remarks) {}
 
     private record FileName(String packageName, String name) {}
 
@@ -111,6 +132,7 @@ public final class CoveragePage {
     /** @param progress says how far the sweep has come */
     public static String html(
             String test,
+            Verdict verdict,
             SweepSummary summary,
             List<String> progress,
             List<String> tolerated,
@@ -118,12 +140,12 @@ public final class CoveragePage {
             SourceFile.Finder sources) {
         Report report = summary.report;
         CoveragePage page = new CoveragePage(report);
+        page.body.append(effects.html());
         page.addList(
-                "",
+                "<h2>Sweep</h2>\n",
                 progress.isEmpty()
                         ? List.of("The test requests no faults from sim.run, so it has no sweep.")
                         : progress);
-        page.body.append(effects.html());
         page.addList("<h2>Tolerated</h2>\n", tolerated);
         page.addList("<h2>Not covered</h2>\n", summary.gapLines());
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);
@@ -135,12 +157,25 @@ public final class CoveragePage {
             page.body.append(
                     "<h2>Steps without a caller in your code</h2>\n<p>" + page.ofLibraries.labels() + "</p>\n");
         }
-        return PAGE.formatted(escape(test), page.body);
+        return render(test, verdict, page.body.toString());
     }
 
     /** Returns the page of a batch without a sweep. */
-    public static String html(String test, EffectsReport effects) {
-        return PAGE.formatted(escape(test), effects.html());
+    public static String html(String test, Verdict verdict, EffectsReport effects) {
+        return render(test, verdict, effects.html());
+    }
+
+    private static String render(String test, Verdict verdict, String body) {
+        String result = verdict.isPassed ? "passed" : "failed";
+        String findings = verdict.findings.stream()
+                .map(finding -> "<li><b>" + escape(finding.label) + "</b> <code>" + escape(finding.id.toString())
+                        + "</code> " + escape(finding.text)
+                        + (finding.remarks.isEmpty() ? "" : " (" + escape(finding.remarks) + ")") + "</li>\n")
+                .collect(Collectors.joining());
+        String header = "<header id=verdict class=" + result + ">\n<h1>" + escape(test) + " " + result + "</h1>\n<p>"
+                + escape(verdict.reason) + "</p>\n" + (findings.isEmpty() ? "" : "<ul>\n" + findings + "</ul>\n")
+                + "</header>\n";
+        return PAGE.formatted(escape(test), header + body, RowsHtml.style());
     }
 
     private void addList(String heading, List<String> items) {

@@ -6,16 +6,23 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.ariadne.sim.effects.EffectsSummary;
+import dev.ariadne.sim.effects.EffectsSummary.Changes;
+import dev.ariadne.sim.observe.RowChange;
+import dev.ariadne.sim.story.RowsHtml;
 import dev.ariadne.sim.text.Quantities;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Adds up the compared and the excused operations of a batch, and renders them for the user's review. */
 public final class EffectsReport {
     private static final int OPERATIONS_NAMED = 5;
+    private static final int CHANGES_SHOWN = 5;
 
     private final Map<String, EffectsSummary> byWorkload = new LinkedHashMap<>();
     private final Map<String, String> notCompared = new TreeMap<>();
@@ -61,11 +68,11 @@ public final class EffectsReport {
                     "<h2>Effects of " + CoveragePage.escape(workload)
                             + "</h2>\n<p>The requests have these effects without faults. Ariadne treats them as correct, so read them once.</p>\n");
             for (EffectsSummary.OfRequest request : summary.requests()) {
-                html.append(changes(
-                                "<b>" + CoveragePage.escape(request.name()) + "</b>",
-                                request.result(),
-                                request.changes()))
-                        .append(changes("Its repetition", request.resultAgain(), request.changesAgain()));
+                List<RowChange> shown = new ArrayList<>();
+                html.append("<section class=request><h3>" + CoveragePage.escape(request.name()) + "</h3>\n")
+                        .append(changes("The request", request.result(), request.changes(), shown))
+                        .append(changes("Its repetition", request.resultAgain(), request.changesAgain(), shown))
+                        .append("</section>\n");
             }
             html.append(CoveragePage.list("<h2>Limits of the check</h2>\n", summary.limits()));
         });
@@ -81,9 +88,35 @@ public final class EffectsReport {
                 + CoveragePage.list("<h2>Excused operations</h2>\n", excuses);
     }
 
-    private static String changes(String subject, String result, List<String> changes) {
-        return "<p>" + subject + " " + CoveragePage.escape(result)
-                + (changes.isEmpty() ? ", and changed no data that is compared." : ":") + "</p>\n"
-                + CoveragePage.list("", changes);
+    /** @param shown the changes that the page already shows for this request; this method adds to them */
+    private static String changes(String subject, String result, Changes changes, List<RowChange> shown) {
+        List<String> lines = new ArrayList<>();
+        // Added and removed rows matter most, and the members of one JSON value can fill the list.
+        changes.owned().stream()
+                .sorted(Comparator.comparing(change -> !change.column().isEmpty()))
+                .forEach(change -> lines.add(
+                        line(change, RowsHtml.value(change.before()) + " → " + RowsHtml.value(change.after()), shown)));
+        int rows = (int) changes.owned().stream().filter(change -> change.column().isEmpty()).count();
+        lines.addAll(
+                rows,
+                Stream.concat(
+                                changes.unowned().stream()
+                                        .map(change -> line(change, RowsHtml.value(change.after()) + " without an owner", shown)),
+                                changes.shared().stream().map(change -> line(change, RowsHtml.value(change.after()), shown)))
+                        .toList());
+        shown.addAll(changes.owned());
+        shown.addAll(changes.unowned());
+        String sentence = "<p>" + subject + " " + CoveragePage.escape(result);
+        return lines.isEmpty()
+                ? sentence + ", and changed no data that is compared.</p>\n"
+                : sentence + ":</p>\n<div class=changes>" + RowsHtml.folded(lines, CHANGES_SHOWN, "more change") + "</div>\n";
+    }
+
+    private static String line(RowChange change, String amount, List<RowChange> shown) {
+        boolean isRepeated = !change.cells().isEmpty()
+                && shown.stream()
+                        .anyMatch(other -> other.table().equals(change.table()) && other.cells().equals(change.cells()));
+        return "<div class=change><div class=fact><b>" + CoveragePage.escape(change.label()) + "</b> " + amount + "</div> "
+                + (isRepeated ? "<em>with the same values as above</em>" : RowsHtml.cells(change.cells())) + "</div>\n";
     }
 }
