@@ -76,7 +76,7 @@ class StoreTest extends NeedsMySql {
             sim.awaitReady();
             sim.world()
                     .trace()
-                    .attach(new WrongData("wrong", List.of("payment"), List.of(), List.of("user-1"), List.of(), 0));
+                    .attach(new WrongData("wrong", List.of("payment"), List.of(), List.of("user-1"), List.of(), 0, new WrongData.Parts(List.of(), List.of(), List.of())));
             sim.always("effects", false, () -> "wrong");
         };
         Chronicle run = new Chronicle();
@@ -87,7 +87,7 @@ class StoreTest extends NeedsMySql {
         assertThat(WrongCommits.sections(run, true).get(0).lines())
                 .map(line -> line.replaceAll("\\d+\\.\\d+ s|:\\d+", "").strip())
                 .containsExactly(
-                        "thread \"main\" of shop committed at StoreTest.java",
-                        "insert into `payment` values (?) at StoreTest.java");
+                        "thread \"main\" of shop committed at StoreTest.java in main",
+                        "insert into `payment` values (?)", "at StoreTest.java in main");
     }
 }

@@ -94,7 +94,7 @@ class ReportsTest {
         assertThat(cause.lines())
                 .anyMatch(line -> line.matches(" +[0-9.]+ s \\| select balance from account where id = 1 +\\|"))
                 .anyMatch(line -> line.matches(" +[0-9.]+ s \\| +\\| update account set balance = \\d+ where id = 1"))
-                .anyMatch(line -> line.matches(".*at Jdbc.java:\\d+, called from Bank.java:\\d+"));
+                .anyMatch(line -> line.matches(".*at Bank.java:\\d+ in deposit.*"));
         assertThat(trace)
                 .anyMatch(line ->
                         line.matches(".*\"update account set balance = 10 where id = 1\" +at Jdbc.java:\\d+.*"));
@@ -103,7 +103,7 @@ class ReportsTest {
         page.withFindings(List.of(), Optional.of(cause));
         assertThat(page.html())
                 .contains(
-                        "<table class=\"sides\">", "1 row: balance=0 (receive from db:5432)", "called from Bank.java:");
+                        "<table class=\"sides\">", "1 row: balance=0 (receive from db:5432)", "<span class=\"source\">Bank.java:");
     }
 
     @Test

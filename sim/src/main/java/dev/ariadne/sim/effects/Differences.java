@@ -132,14 +132,16 @@ final class Differences {
                     + ").");
             lines.add(historyOf(operation));
         }
-        lines.addAll(
-                first.diff.lines.isEmpty() ? List.of() : first.diff.sideBySide("closest serial order", "this run"));
-        lines.add(first.remark);
+        List<String> remarks = new ArrayList<>(List.of(first.remark));
         Set<String> tables = first.diff.tables(RowDiff.Kind.values());
         if (!tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
-            lines.add("If this data is only a history, add " + Learned.settingFor(tables) + ".");
+            remarks.add("If this data is only a history, add " + Learned.settingFor(tables) + ".");
         }
-        lines.removeIf(String::isEmpty);
+        remarks.removeIf(String::isEmpty);
+        WrongData.Parts parts = new WrongData.Parts(List.copyOf(lines), first.diff.changes(), remarks);
+        lines.addAll(
+                first.diff.lines.isEmpty() ? List.of() : first.diff.sideBySide("closest serial order", "this run"));
+        lines.addAll(remarks);
         List<String> keys = operation == null
                 ? List.of()
                 : comparison.snapshot.rowsOf(operation).stream()
@@ -165,7 +167,8 @@ final class Differences {
                                         .filter(each -> first.steps.contains(each.step))
                                         .mapToLong(each -> each.startNanos)
                                         .findFirst()
-                                        .orElse(0)));
+                                        .orElse(0),
+ parts));
     }
 
     private static List<String> identifiersOf(Operation operation, List<String> keys) {

@@ -12,6 +12,7 @@ import java.util.List;
  *     number that all operations share.
  * @param keys the short keys of the operation's rows, such as serial numbers, which other data can contain by chance
  * @param from the time in nanoseconds at which the client first sent the request that the violation names, or 0 if it is unknown
+ * @param parts the contents of the detail, for the page
  */
 public record WrongData(
         String detail,
@@ -19,4 +20,12 @@ public record WrongData(
         List<String> lacking,
         List<String> identifiers,
         List<String> keys,
-        long from) {}
+        long from,
+        Parts parts) {
+    /**
+     * The parts of a violation's detail, in their order.
+     *
+     * @param rows compares the closest serial order with the run
+     */
+    public record Parts(List<String> introduction, List<RowChange> rows, List<String> remarks) {}
+}

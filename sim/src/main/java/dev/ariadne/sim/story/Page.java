@@ -1,11 +1,14 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Streams;
 import com.google.common.html.HtmlEscapers;
 import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.cause.DisputedValues;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.engine.cause.SourceFile;
+import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfActivity;
 import dev.ariadne.sim.text.Abbreviation;
@@ -136,7 +139,7 @@ public final class Page {
         out.append("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         out.append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n");
         out.append("<title>").append(escape(title)).append("</title>\n<style>\n");
-        out.append(resource("page.css")).append(resource("logs.css")).append("</style>\n</head>\n<body>\n");
+        out.append(resource("page.css")).append(resource("logs.css")).append(RowsHtml.style()).append("</style>\n</head>\n<body>\n");
         out.append(header).append(body()).append(data(header));
         out.append(history.isEmpty() ? "" : json("checked", history));
         out.append("<script type=\"text/plain\" id=\"program\">\n'use strict';\n");
@@ -149,8 +152,12 @@ public final class Page {
     private String header() {
         StringBuilder out = new StringBuilder("<header>\n<h1>" + escape(title) + "</h1>\n");
         out.append(promise.isEmpty() ? "" : paragraph("soft", promise));
+        Optional<WrongData> wrong = DisputedValues.wrongData(run);
+        wrong.ifPresent(data -> out.append(wrongData(data.parts())));
         out.append("<div id=\"top\"><div id=\"findings\">\n");
-        run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
+        if (wrong.isEmpty()) {
+            run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
+        }
         evidence.forEach(section -> out.append(section(section)));
         cause.ifPresent(confirmed -> out.append(cause(confirmed)));
         warnings.forEach(warning -> out.append(paragraph("warning", warning)));
@@ -184,14 +191,22 @@ public final class Page {
         return String.join("\n", Abbreviation.of(text));
     }
 
+    private static String wrongData(WrongData.Parts parts) {
+        return paragraph("broken", String.join("\n", Abbreviation.of(String.join("\n", parts.introduction()))))
+                + (parts.rows().isEmpty() ? "" : RowsHtml.comparison(parts.rows()))
+                + (parts.remarks().isEmpty() ? "" : paragraph("detail", String.join("\n", parts.remarks())));
+    }
+
     /** The evidence is collapsed if the page has a cause, so that the timeline stays on the first screen. */
     private String section(Section section) {
-        String text = String.join("\n", section.lines());
-        return section.heading().isEmpty()
-                ? paragraph("detail", text)
-                : "<details class=\"evidence\"" + (cause.isEmpty() ? " open" : "") + "><summary>"
-                        + escape(section.heading().replaceFirst(":$", "")) + "</summary>\n" + paragraph("lines", text)
-                        + "</details>\n";
+        if (section.heading().isEmpty()) {
+            return paragraph("detail", String.join("\n", section.lines()));
+        }
+        StringBuilder out = new StringBuilder("<details class=\"evidence\"" + (cause.isEmpty() ? " open" : "") + ">");
+        out.append("<summary>" + escape(section.heading().replaceFirst(":$", "")) + "</summary>\n");
+        section.prose().forEach(line -> out.append(paragraph("line", line)));
+        SideBySide table = section.table();
+        return out.append(table == null ? "" : table(table)).append("</details>\n").toString();
     }
 
     private static String cause(Cause cause) {
@@ -291,7 +306,7 @@ public final class Page {
         Stream<Chronicle> runs = comparison == null ? Stream.of(run) : Stream.of(run, comparison.other);
         Stream<StackTraceElement> frames = runs.flatMap(one -> one.activities().stream())
                 .map(Activity::origin)
-                .flatMap(origin -> Stream.concat(origin.frames().stream(), Stream.ofNullable(origin.library())));
+                .flatMap(origin -> Streams.concat(origin.frames().stream(), Stream.ofNullable(origin.library()), origin.callers().stream()));
         Stream.concat(failureStack.stream(), frames).distinct().forEach(excerpts::addFrame);
         excerpts.addPlacesOf(header);
         Timeline first = timelines.get(0);

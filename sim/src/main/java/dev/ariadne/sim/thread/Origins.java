@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 /** Finds the user's code in the stacks of one process. */
 final class Origins {
     private static final int FRAMES_MAX = 4;
-    private static final int CALLERS_MAX = 2;
 
     private final Predicate<String> isUserClass;
     private final Map<String, Boolean> userClasses = new HashMap<>();
@@ -44,18 +43,12 @@ final class Origins {
         return new Origin(thread.name(), frames, false, called, known.computeIfAbsent(callers(stack), List::copyOf));
     }
 
-    /** Returns the innermost frames outside frameworks and generated proxies. If they are all in libraries, it adds the nearest frame of the user. */
+    /** Returns the frames outside frameworks and generated proxies. */
     List<StackTraceElement> callers(StackTraceElement[] stack) {
         List<StackTraceElement> callers = new ArrayList<>();
-        boolean hasUser = false;
-        for (int i = 0; i < stack.length && !(hasUser && callers.size() >= CALLERS_MAX); i++) {
-            String type = stack[i].getClassName();
-            if (isOfProgram(stack[i])
-                    && stack[i].getLineNumber() > 0
-                    && !frameworks.contain(type)
-                    && (callers.size() < CALLERS_MAX || isUser(type))) {
-                callers.add(stack[i]);
-                hasUser |= isUser(type);
+        for (StackTraceElement frame : stack) {
+            if (isOfProgram(frame) && frame.getLineNumber() > 0 && !frameworks.contain(frame.getClassName())) {
+                callers.add(frame);
             }
         }
         return callers;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param isIndirect whether the frames come from the code that last gave the thread work instead of from the thread's current stack, for
  *     example when an event loop writes a queued message
  * @param library the innermost frame of a library that the user's code called, or null if the user's code called the JDK directly
- * @param callers the innermost frames outside the well-known drivers, pools and frameworks, even if one jar contains all of them; may be empty
+ * @param callers all frames outside the well-known drivers, pools and frameworks, even if one jar contains all of them; may be empty
  */
 @Internal
 public record Origin(

@@ -89,6 +89,13 @@ class PageContentsTest {
     }
 
     @Test
+    void caller_beyond_the_innermost_frames_has_an_excerpt() throws IOException {
+        var helper = List.of(new StackTraceElement("shop.Store", "save", "Store.java", 1));
+        log(trace, 1, new Origin("main", helper, false, null, at("shop", 900).frames()), "x");
+        assertThat(excerpts("").get("places").has("Cart.java:900")).isTrue();
+    }
+
+    @Test
     void line_has_no_excerpt_if_its_package_is_ambiguous_or_its_file_is_too_short() throws IOException {
         List.of(at("shop", 5), at("library", 5), at("shop", 6), at("shop", 1_001))
                 .forEach(origin -> log(trace, 1, origin, "x"));

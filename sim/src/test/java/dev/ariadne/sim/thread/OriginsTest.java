@@ -27,8 +27,8 @@ class OriginsTest {
 
     @Test
     void callers_are_in_the_service_however_it_is_packaged() {
-        assertThat(callers("")).as("one jar with all libraries").containsExactly("shop.Payments", "shop.Api");
-        assertThat(callers("launcher.")).containsExactly("shop.Payments", "shop.Api");
-        assertThat(callers("shop.Main")).containsExactly("shop.Payments", "shop.Api", "shop.Main");
+        List<String> service = List.of("shop.Payments", "shop.Api", "shop.Filter", "shop.Main");
+        assertThat(callers("")).as("one jar with all libraries").isEqualTo(service);
+        assertThat(callers("launcher.")).isEqualTo(service);
     }
 }

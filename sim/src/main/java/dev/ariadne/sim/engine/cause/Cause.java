@@ -75,11 +75,14 @@ public record Cause(
 
     /** Returns the summary, followed by the details and the table, indented by two spaces. */
     public List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of(summary));
-        details.forEach(detail -> lines.add("  " + detail));
+        List<String> lines = new ArrayList<>(prose());
         if (table != null) {
             table.lines().forEach(line -> lines.add("  " + line));
         }
         return lines;
+    }
+
+    List<String> prose() {
+        return Stream.concat(Stream.of(summary), details.stream().map("  "::concat)).toList();
     }
 }

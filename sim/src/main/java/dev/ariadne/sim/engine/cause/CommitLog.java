@@ -22,7 +22,7 @@ public interface CommitLog {
      *
      * @param connection the {@link dev.ariadne.sim.world.Activity#id} of the connection
      * @param position the offset in the client's stream, or {@link Long#MAX_VALUE} if the client waits for each response
-     * @param text the request as a report shows it
+     * @param text the request with its values, which a report shortens
      * @param data the complete request with all of its parameters
      */
     record Request(

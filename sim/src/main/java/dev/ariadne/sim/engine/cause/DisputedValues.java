@@ -73,7 +73,7 @@ public final class DisputedValues {
     }
 
     /** Returns the difference with which the check of effects has failed a run. */
-    static Optional<WrongData> wrongData(Chronicle chronicle) {
+    public static Optional<WrongData> wrongData(Chronicle chronicle) {
         return chronicle
                 .violation()
                 .flatMap(end -> chronicle.attachments(WrongData.class).stream()

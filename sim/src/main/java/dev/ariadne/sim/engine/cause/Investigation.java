@@ -198,10 +198,9 @@ public final class Investigation {
                     .ifPresent(sections::add);
         }
         anomaly.ifPresent(
-                seen -> sections.add(new Section(Section.Kind.ANOMALY, "Anomaly:", seen.lines(), seen.activities())));
+                seen -> sections.add(Section.of(Section.Kind.ANOMALY, "Anomaly:", seen)));
         switches.filter(found -> !found.concernsFailure())
-                .ifPresent(found -> sections.add(new Section(
-                        Section.Kind.SWITCHES, "Thread switches that led to it:", found.lines(), found.activities())));
+                .ifPresent(found -> sections.add(Section.of(Section.Kind.SWITCHES, "Thread switches that led to it:", found)));
         return sections;
     }
 }

@@ -138,7 +138,10 @@ final class Places {
     /** Names a method without its package, and without the number of a lambda, which depends on the compiler. */
     static String method(StackTraceElement frame) {
         String type = frame.getClassName();
-        return type.substring(type.lastIndexOf('.') + 1) + "."
-                + frame.getMethodName().replaceFirst("^lambda\\$(.*)\\$\\d+$", "$1");
+        return type.substring(type.lastIndexOf('.') + 1) + "." + methodName(frame);
+    }
+
+    static String methodName(StackTraceElement frame) {
+        return frame.getMethodName().replaceFirst("^lambda\\$(.*)\\$\\d+$", "$1");
     }
 }

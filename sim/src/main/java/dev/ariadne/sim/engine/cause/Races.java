@@ -121,7 +121,7 @@ public final class Races {
         return previous != null
                 && previous.kind() == step.kind()
                 && previous.text().equals(step.text())
-                && previous.origin().equals(step.origin());
+                && previous.origin().withoutCallers().equals(step.origin().withoutCallers());
     }
 
     private Cause cause(Reversal reversal) {

@@ -4,12 +4,14 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.engine.cause.CallSites.Call;
 import dev.ariadne.sim.engine.cause.CommitLog.Outcome;
 import dev.ariadne.sim.engine.cause.CommitLog.Request;
 import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Lines;
+import dev.ariadne.sim.text.SqlText;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -43,7 +45,13 @@ public final class WrongCommits {
 
     private record Step(Request request, Activity send) {
         String text() {
-            return Abbreviation.middle(request.text().replaceAll("\\s+", " ").strip(), TEXT_MAX);
+            return SqlText.isStatement(request.text())
+                    ? SqlText.shorten(request.text(), TEXT_MAX)
+                    : Abbreviation.middle(request.text().replaceAll("\\s+", " ").strip(), TEXT_MAX);
+        }
+
+        Call call() {
+            return new Call(request.text(), send.origin());
         }
     }
 
@@ -70,6 +78,7 @@ public final class WrongCommits {
     private final WrongData wrong;
     private final List<Transaction> all;
     private final List<Transaction> own;
+    private final CallSites sites;
 
     private WrongCommits(Chronicle run, WrongData wrong) {
         this.run = run;
@@ -89,6 +98,7 @@ public final class WrongCommits {
         own = all.stream()
                 .filter(commit -> commit.steps.stream().anyMatch(this::hasIdentifier))
                 .toList();
+        sites = new CallSites(all.stream().flatMap(commit -> commit.steps.stream()).map(Step::call).toList());
     }
 
     /** @param showsRace whether the report lacks another table of two concurrent transactions */
@@ -122,7 +132,7 @@ public final class WrongCommits {
             Map<List<String>, Transaction> byLines = new LinkedHashMap<>();
             all.forEach(commit -> byLines.put(
                     surplusWrites(commit).stream()
-                            .map(step -> at(step.send.origin()))
+                            .map(step -> at(step, List.of(step)))
                             .toList(),
                     commit));
             byLines.remove(List.<String>of());
@@ -211,12 +221,16 @@ public final class WrongCommits {
                 case UNKNOWN -> " may have committed";
                 case ACTED -> " called " + run.nameOf(commit.last().send.peer());
             };
-            lines.add(Lines.timed(
-                    commit.time(), actor(commit) + verb + at(commit.last().send.origin())));
+            List<Step> work = withEarlierReads(commit);
+            lines.add(Lines.timed(commit.time(), actor(commit) + verb) + at(commit.last(), work));
             List<Step> writes =
                     preferring(preferring(commit.writes(), surplusWrites(commit)::contains), this::hasIdentifier);
             for (Step write : Iterables.limit(writes, WRITES_MAX)) {
-                lines.add(Lines.INDENT + write.text() + (write.equals(commit.last()) ? "" : at(write.send.origin())));
+                lines.add(Lines.INDENT + write.text());
+                String place = write.equals(commit.last()) ? "" : at(write, work);
+                if (!place.isEmpty()) {
+                    lines.add(Lines.INDENT + "  " + place.replaceFirst("^,? ", ""));
+                }
                 sends.add(write.send);
             }
             sends.add(commit.last().send);
@@ -257,7 +271,7 @@ public final class WrongCommits {
                 String event = step.kind() == Kind.EXCEPTION
                         ? "got " + Excerpts.clip(step.text(), TEXT_MAX)
                         : new Places(run).action(step);
-                return Optional.of(Lines.timed(step.time(), "that thread " + event + at(step.origin())));
+                return Optional.of(Lines.timed(step.time(), "that thread " + event) + at(step.origin()));
             }
             latest = step;
         }
@@ -269,7 +283,7 @@ public final class WrongCommits {
                         && thread.name().equals(last.origin().thread()))
                 .filter(thread -> thread.time() >= last.time() && thread.time() < end)
                 .findFirst()
-                .map(thread -> Lines.timed(thread.time(), "a fault interrupted that thread" + at(thread.origin())));
+                .map(thread -> Lines.timed(thread.time(), "a fault interrupted that thread") + at(thread.origin()));
     }
 
     /** Returns a table if each of two threads began its work before the other one committed. */
@@ -292,13 +306,14 @@ public final class WrongCommits {
                                 + (step.text().equalsIgnoreCase(step.request.result())
                                         ? ""
                                         : "\n-> " + Excerpts.clip(step.request.result(), TEXT_MAX)),
-                        step.send.origin().isIndirect() ? "" : place(step.send.origin())))
+                        step.send.origin().isIndirect() ? "" : place(step, left.contains(step) ? left : right)))
                 .toList();
         return Optional.of(new Section(
                 Section.Kind.VALUE,
                 "Two threads worked on this data at the same time:",
-                new SideBySide(actor(one), actor(other), rows).lines(),
-                steps.stream().map(Step::send).toList()));
+                List.of(),
+                steps.stream().map(Step::send).toList(),
+                new SideBySide(actor(one), actor(other), rows)));
     }
 
     /** A check that precedes a write is often a transaction of its own. */
@@ -327,15 +342,19 @@ public final class WrongCommits {
         return "thread \"" + send.origin().thread() + "\" of " + run.nameOf(send.machine());
     }
 
-    private static String at(Origin origin) {
-        return origin.callers().isEmpty() ? "" : (origin.isIndirect() ? ", probably at " : " at ") + place(origin);
+    private String at(Origin origin) {
+        return at(origin, sites.describe(new Call("", origin), List.of()));
     }
 
-    private static String place(Origin origin) {
-        List<String> lines =
-                origin.callers().stream().map(Origin::line).distinct().toList();
-        return lines.size() < 2
-                ? String.join("", lines)
-                : lines.get(0) + " (called from " + String.join(", ", lines.subList(1, lines.size())) + ")";
+    private String at(Step step, List<Step> work) {
+        return at(step.send.origin(), place(step, work));
+    }
+
+    private static String at(Origin origin, String place) {
+        return place.isEmpty() ? "" : (origin.isIndirect() ? ", probably at " : " at ") + place;
+    }
+
+    private String place(Step step, List<Step> work) {
+        return sites.describe(step.call(), Lists.transform(work, Step::call));
     }
 }

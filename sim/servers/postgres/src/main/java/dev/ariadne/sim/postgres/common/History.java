@@ -1,5 +1,8 @@
 package dev.ariadne.sim.postgres.common;
 
+import com.google.common.base.Suppliers;
+import dev.ariadne.sim.engine.cause.CallSites;
+import dev.ariadne.sim.engine.cause.CallSites.Call;
 import dev.ariadne.sim.engine.cause.CommitLog;
 import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.world.Activity;
@@ -8,10 +11,10 @@ import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The transactions of a traced run, for the analyses of a failure. */
 public final class History implements CommitLog {
@@ -84,7 +87,7 @@ public final class History implements CommitLog {
                 senders.getOrDefault(statement, transaction.client).id(),
                 statement.position,
                 statement.receivedAt,
-                statement.text(),
+                statement.wholeText(),
                 statement.result(),
                 statement.data(),
                 statement.hasWritten());
@@ -105,33 +108,24 @@ public final class History implements CommitLog {
                 }
             }
         }
-        Map<String, Set<String>> callers = new HashMap<>();
-        sends.values().stream()
-                .map(Activity::origin)
-                .forEach(origin -> callers.computeIfAbsent(origin.line(), any -> new HashSet<>())
-                        .add(caller(origin)));
+        Function<Statement, Call> callOf = statement -> {
+            Activity send = sends.get(statement);
+            return new Call(statement.sql, send == null ? Origin.NONE : send.origin());
+        };
+        Supplier<CallSites> sites = Suppliers.memoize(() -> new CallSites(
+                committed.stream().flatMap(next -> next.statements.stream()).map(callOf).toList()));
 
         List<Transaction> transactions = new ArrayList<>();
         for (Ended next : committed) {
             List<Transaction.Step> steps = new ArrayList<>();
             for (Statement statement : next.statements) {
-                Activity send = sends.get(statement);
-                Origin origin = send == null ? Origin.NONE : send.origin();
-                // A line with several callers is often in a helper method that runs every statement, so the line alone
-                // is not informative.
-                boolean isShared = callers.getOrDefault(origin.line(), Set.of()).size() > 1;
-                String line = origin.line() + (isShared ? caller(origin) : "");
-                steps.add(new Transaction.Step(statement, order.getOrDefault(statement, 0), send, line));
+                Supplier<String> place = () -> sites.get()
+                        .describe(callOf.apply(statement), next.statements.stream().map(callOf).toList());
+                steps.add(new Transaction.Step(statement, order.getOrDefault(statement, 0), sends.get(statement), place));
             }
             transactions.add(
                     new Transaction(next.client, chronicle.nameOf(next.client.machine()), steps, next.position));
         }
         return transactions;
-    }
-
-    private static String caller(Origin origin) {
-        return origin.frames().size() < 2
-                ? ""
-                : ", called from " + Origin.line(origin.frames().get(1));
     }
 }

@@ -4,12 +4,14 @@ import dev.ariadne.sim.engine.cause.DisputedValues;
 import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.linux.server.Texts;
+import dev.ariadne.sim.text.SqlText;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +24,21 @@ import org.jspecify.annotations.Nullable;
 record Transaction(ClientConnection client, String machine, List<Step> steps, long acknowledgement) {
     private static final int STEPS_SHOWN_MAX = 6;
 
-    private static final int TEXT_MAX = 170;
+    private static final int STATEMENT_MAX = 120;
+    private static final int RESULT_MAX = 170;
 
     /**
      * A statement of the transaction.
      *
      * @param order the position among all statements of the server, by completion
      * @param send the client's write of the statement; null if it was not recorded
-     * @param line the source line, or an empty string
+     * @param place returns the source lines, or an empty string. A report needs them for only a few statements.
      */
-    record Step(Statement statement, int order, @Nullable Activity send, String line) {
+    record Step(Statement statement, int order, @Nullable Activity send, Supplier<String> place) {
+        String line() {
+            return place.get();
+        }
+
         /** Returns " at" followed by the source line, or an empty string if the line is unknown. */
         String at() {
             return line().isEmpty() ? "" : " at " + line();
@@ -57,7 +64,7 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
 
     boolean writesAnyOf(DisputedValues disputed) {
         return writes().stream()
-                .anyMatch(step -> disputed.inData(step.statement.text()).isPresent());
+                .anyMatch(step -> disputed.inData(step.statement.wholeText()).isPresent());
     }
 
     /** Returns the machine and the thread. */
@@ -83,8 +90,8 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
     }
 
     private static String describe(Statement statement) {
-        String text = Texts.clip(statement.text(), TEXT_MAX);
-        String result = Texts.clip(statement.result(), TEXT_MAX);
+        String text = SqlText.shorten(statement.wholeText(), STATEMENT_MAX);
+        String result = Texts.clip(statement.result(), RESULT_MAX);
         long waitedMicros = (statement.completedAt - statement.receivedAt) / 1_000;
         return (text.equalsIgnoreCase(result) ? text : text + "\n-> " + result)
                 + (statement.hasWaited && waitedMicros > 0 ? " (after waiting " + waitedMicros / 1_000.0 + " ms)" : "");
