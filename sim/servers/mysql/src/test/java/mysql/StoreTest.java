@@ -76,7 +76,14 @@ class StoreTest extends NeedsMySql {
             sim.awaitReady();
             sim.world()
                     .trace()
-                    .attach(new WrongData("wrong", List.of("payment"), List.of(), List.of("user-1"), List.of(), 0, new WrongData.Parts(List.of(), List.of(), List.of())));
+                    .attach(new WrongData(
+                            "wrong",
+                            List.of("payment"),
+                            List.of(),
+                            List.of("user-1"),
+                            List.of(),
+                            0,
+                            new WrongData.Parts(List.of(), List.of(), List.of())));
             sim.always("effects", false, () -> "wrong");
         };
         Chronicle run = new Chronicle();
@@ -88,6 +95,7 @@ class StoreTest extends NeedsMySql {
                 .map(line -> line.replaceAll("\\d+\\.\\d+ s|:\\d+", "").strip())
                 .containsExactly(
                         "thread \"main\" of shop committed at StoreTest.java in main",
-                        "insert into `payment` values (?)", "at StoreTest.java in main");
+                        "insert into `payment` values (?)",
+                        "at StoreTest.java in main");
     }
 }

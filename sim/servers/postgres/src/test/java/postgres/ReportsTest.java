@@ -103,7 +103,9 @@ class ReportsTest {
         page.withFindings(List.of(), Optional.of(cause));
         assertThat(page.html())
                 .contains(
-                        "<table class=\"sides\">", "1 row: balance=0 (receive from db:5432)", "<span class=\"source\">Bank.java:");
+                        "<table class=\"sides\">",
+                        "1 row: balance=0 (receive from db:5432)",
+                        "<span class=\"source\">Bank.java:");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static postgres.Jdbc.sql;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.engine.cause.DisputedValues;
+import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.engine.cause.WrongCommits;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
@@ -35,7 +36,9 @@ class WrongCommitsTest {
     private static void fail(Sim sim, List<String> surplus, List<String> lacking, RowChange... rows) {
         var parts = new WrongData.Parts(List.of("The data is wrong."), List.of(rows), List.of());
         sim.world().trace().attach(new WrongData("other", surplus, lacking, List.of("user-10"), List.of(), 1, parts));
-        sim.world().trace().attach(new WrongData("status 500", surplus, lacking, List.of("user-1"), List.of("7"), 1, parts));
+        sim.world()
+                .trace()
+                .attach(new WrongData("status 500", surplus, lacking, List.of("user-1"), List.of("7"), 1, parts));
         sim.always("effects", false, () -> "status 500");
     }
 
@@ -134,7 +137,8 @@ class WrongCommitsTest {
             for (String id : List.of("user-0", "user-1")) {
                 sql(connection, "select changed, doc, owner from ticket where id = ?", id);
                 Thread.sleep(100);
-                String update = "update ticket set changed = '2026-02-03 04:05:06', doc = ?::jsonb, owner = '' where id = ?";
+                String update =
+                        "update ticket set changed = '2026-02-03 04:05:06', doc = ?::jsonb, owner = '' where id = ?";
                 sql(connection, update, "{\"note\": " + client.id() + "}", id);
                 Thread.sleep(100);
                 connection.commit();
@@ -142,12 +146,24 @@ class WrongCommitsTest {
             }
         });
         sim.run();
-        var row = new RowChange("ticket", wrongColumn, "ticket." + wrongColumn, ImmutableMap.of(), "<a>".repeat(30), "b");
+        var row =
+                new RowChange("ticket", wrongColumn, "ticket." + wrongColumn, ImmutableMap.of(), "<a>".repeat(30), "b");
         fail(sim, List.of("ticket"), List.of(), row);
     }
 
     static void loseNote(Sim sim) {
         editTickets(sim, "doc/note");
+    }
+
+    static void loseOwner(Sim sim) {
+        editTickets(sim, "owner");
+    }
+
+    @Test
+    void anomaly_names_the_row_and_the_column_of_the_finding() {
+        assertThat(Patterns.of(run("loseNote")).get(0).summary())
+                .startsWith("Lost update of ticket.doc where id = user-1:");
+        assertThat(Patterns.of(run("loseOwner"))).isEmpty();
     }
 
     @Test

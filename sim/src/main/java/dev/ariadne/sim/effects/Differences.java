@@ -168,7 +168,7 @@ final class Differences {
                                         .mapToLong(each -> each.startNanos)
                                         .findFirst()
                                         .orElse(0),
- parts));
+                        parts));
     }
 
     private static List<String> identifiersOf(Operation operation, List<String> keys) {

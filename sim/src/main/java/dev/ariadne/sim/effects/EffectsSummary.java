@@ -31,8 +31,7 @@ public record EffectsSummary(
         int operations,
         long races) {
     /** The result and the changes of a request, and those of its repetition. */
-    public record OfRequest(
-            String name, String result, Changes changes, String resultAgain, Changes changesAgain) {}
+    public record OfRequest(String name, String result, Changes changes, String resultAgain, Changes changesAgain) {}
 
     /**
      * The data that one request changes.

@@ -42,7 +42,14 @@ final class RowDiff {
     }
 
     /** @param whole creates the same difference with whole values, which only the pages need */
-    record Line(Kind kind, String table, String label, String before, String after, Evidence evidence, Supplier<RowChange> whole) {}
+    record Line(
+            Kind kind,
+            String table,
+            String label,
+            String before,
+            String after,
+            Evidence evidence,
+            Supplier<RowChange> whole) {}
 
     RowDiff(Counts before, Counts after) {
         Counts change = after.minus(before);
@@ -66,7 +73,7 @@ final class RowDiff {
                                             row.table(),
                                             column,
                                             Direction.ofValues(other.valueOf(column), row.valueOf(column))),
- () -> changeOfCell(row, other, column)))),
+                                    () -> changeOfCell(row, other, column)))),
                     () -> addCounts(
                             row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
             changed.ifPresent(added::remove);
@@ -107,7 +114,7 @@ final class RowDiff {
                 count(row, before.get(row)),
                 count(row, after.get(row)),
                 evidenceOf(kind, row, before.get(row), after.get(row)),
- () -> changeOfCount(row, before, after)));
+                () -> changeOfCount(row, before, after)));
     }
 
     private static Evidence evidenceOf(Kind kind, Row row, BigDecimal before, BigDecimal after) {

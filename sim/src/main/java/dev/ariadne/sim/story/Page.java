@@ -139,7 +139,10 @@ public final class Page {
         out.append("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         out.append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n");
         out.append("<title>").append(escape(title)).append("</title>\n<style>\n");
-        out.append(resource("page.css")).append(resource("logs.css")).append(RowsHtml.style()).append("</style>\n</head>\n<body>\n");
+        out.append(resource("page.css"))
+                .append(resource("logs.css"))
+                .append(RowsHtml.style())
+                .append("</style>\n</head>\n<body>\n");
         out.append(header).append(body()).append(data(header));
         out.append(history.isEmpty() ? "" : json("checked", history));
         out.append("<script type=\"text/plain\" id=\"program\">\n'use strict';\n");
@@ -206,7 +209,9 @@ public final class Page {
         out.append("<summary>" + escape(section.heading().replaceFirst(":$", "")) + "</summary>\n");
         section.prose().forEach(line -> out.append(paragraph("line", line)));
         SideBySide table = section.table();
-        return out.append(table == null ? "" : table(table)).append("</details>\n").toString();
+        return out.append(table == null ? "" : table(table))
+                .append("</details>\n")
+                .toString();
     }
 
     private static String cause(Cause cause) {
@@ -306,7 +311,8 @@ public final class Page {
         Stream<Chronicle> runs = comparison == null ? Stream.of(run) : Stream.of(run, comparison.other);
         Stream<StackTraceElement> frames = runs.flatMap(one -> one.activities().stream())
                 .map(Activity::origin)
-                .flatMap(origin -> Streams.concat(origin.frames().stream(), Stream.ofNullable(origin.library()), origin.callers().stream()));
+                .flatMap(origin -> Streams.concat(
+                        origin.frames().stream(), Stream.ofNullable(origin.library()), origin.callers().stream()));
         Stream.concat(failureStack.stream(), frames).distinct().forEach(excerpts::addFrame);
         excerpts.addPlacesOf(header);
         Timeline first = timelines.get(0);

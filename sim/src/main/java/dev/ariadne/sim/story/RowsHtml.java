@@ -42,8 +42,8 @@ public final class RowsHtml {
     /** Returns the first cells of a row, followed by the other cells in a fold. */
     public static String cells(Map<String, String> cells) {
         List<String> all = cells.entrySet().stream()
-                .map(cell -> "<div class=\"cell\"><i>" + escape(cell.getKey()) + "=</i>" + value(cell.getValue())
-                        + "</div>")
+                .map(cell ->
+                        "<div class=\"cell\"><i>" + escape(cell.getKey()) + "=</i>" + value(cell.getValue()) + "</div>")
                 .toList();
         return folded(all, CELLS_SHOWN, "more value");
     }

@@ -28,9 +28,11 @@ class SqlTextTest {
 
     @Test
     void query_loses_its_columns() {
-        assertThat(shorten("/* load */ select " + list("g1_0.c#") + " from shop_group g1_0 where g1_0.id='7' for update"))
+        assertThat(shorten(
+                        "/* load */ select " + list("g1_0.c#") + " from shop_group g1_0 where g1_0.id='7' for update"))
                 .isEqualTo("select ... from shop_group g1_0 where g1_0.id='7' for update");
-        assertThat(shorten("SELECT DISTINCT " + list("t1.C# AS a#") + " FROM BOOK t1, SHELF t0 WHERE (t0.ID = t1.SHELF)"))
+        assertThat(shorten(
+                        "SELECT DISTINCT " + list("t1.C# AS a#") + " FROM BOOK t1, SHELF t0 WHERE (t0.ID = t1.SHELF)"))
                 .isEqualTo("SELECT DISTINCT ... FROM BOOK t1, SHELF t0 WHERE (t0.ID = t1.SHELF)");
         assertThat(shorten("select extract(day from x), 'from', " + list("`from#`") + " from `book` where `id` = 1"))
                 .isEqualTo("select ... from `book` where `id` = 1");
@@ -40,19 +42,23 @@ class SqlTextTest {
     void joins_and_common_tables_yield_to_the_condition() {
         String joins = " left join author a1_0 on a1_0.id=b1_0.author_id left join shelf s1_0 on s1_0.id=b1_0.shelf_id";
         assertThat(shorten("select " + list("b1_0.c#") + " from book b1_0" + joins + " where b1_0.id=7"))
-                .isEqualTo("select ... from book b1_0 left join author a1_0 on ... left join shelf s1_0 on ... where b1_0.id=7");
+                .isEqualTo(
+                        "select ... from book b1_0 left join author a1_0 on ... left join shelf s1_0 on ... where b1_0.id=7");
         assertThat(shorten("select " + list("b1_0.c#") + " from book b1_0" + joins.repeat(9) + " where b1_0.id=7"))
                 .isEqualTo("select ... from book b1_0 left join author a1_0 on ... where b1_0.id=7");
-        assertThat(shorten("with sold as (select id from book where " + list("c#=1").replace(",", " or ") + ") select 1 from sold"))
+        assertThat(shorten("with sold as (select id from book where "
+                        + list("c#=1").replace(",", " or ") + ") select 1 from sold"))
                 .isEqualTo("with sold as (...) select 1 from sold");
     }
 
     @Test
     void write_keeps_its_first_and_last_values() {
-        assertThat(shorten("insert into book (" + list("column#") + ") values (" + list("'value #'") + ") on conflict do nothing"))
+        assertThat(shorten("insert into book (" + list("column#") + ") values (" + list("'value #'")
+                        + ") on conflict do nothing"))
                 .isEqualTo("insert into book (...) values ('value 1','value 2',...,'value 20') on conflict do nothing");
         assertThat(shorten("update book set " + list("column#='a, b'") + " where id='7' and version=3"))
-                .isEqualTo("update book set column1='a, b',column2='a, b',...,column20='a, b' where id='7' and version=3");
+                .isEqualTo(
+                        "update book set column1='a, b',column2='a, b',...,column20='a, b' where id='7' and version=3");
         assertThat(shorten("delete from book where id in (" + list("'number #'") + ") and shelf = 2"))
                 .startsWith("delete from book where id in ('number 1',")
                 .endsWith(",'number 20') and shelf = 2")
@@ -70,7 +76,25 @@ class SqlTextTest {
     @Test
     void malformed_text_is_shortened_too() {
         List<String> words = List.of(
-                "select", "distinct", "from", "into", "set", "values", "in", "join", "on", "as", "(", ")", ",", ".", "'", "\"", "/*", ";", "name");
+                "select",
+                "distinct",
+                "from",
+                "into",
+                "set",
+                "values",
+                "in",
+                "join",
+                "on",
+                "as",
+                "(",
+                ")",
+                ",",
+                ".",
+                "'",
+                "\"",
+                "/*",
+                ";",
+                "name");
         Random random = new Random(1);
         for (int i = 0; i < 3_000; i++) {
             String sql = random.ints(random.nextInt(40), 0, words.size())

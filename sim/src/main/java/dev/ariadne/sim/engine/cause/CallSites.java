@@ -118,7 +118,8 @@ public final class CallSites {
     /** Returns the number of outermost frames that two stacks share. */
     private static int commonCallers(List<StackTraceElement> one, List<StackTraceElement> other) {
         return (int) IntStream.range(0, Math.min(one.size(), other.size()))
-                .takeWhile(i -> Lists.reverse(one).get(i).equals(Lists.reverse(other).get(i)))
+                .takeWhile(i ->
+                        Lists.reverse(one).get(i).equals(Lists.reverse(other).get(i)))
                 .count();
     }
 

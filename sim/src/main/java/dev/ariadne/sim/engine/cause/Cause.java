@@ -83,6 +83,7 @@ public record Cause(
     }
 
     List<String> prose() {
-        return Stream.concat(Stream.of(summary), details.stream().map("  "::concat)).toList();
+        return Stream.concat(Stream.of(summary), details.stream().map("  "::concat))
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.engine.cause.FactFinder.FactKey;
 import dev.ariadne.sim.engine.cause.FactFinder.Occurrence;
+import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -35,12 +36,16 @@ final class Differences {
     /** The lines that a passing run has reached. A branch from any other line only follows from an earlier difference. */
     private final Set<String> reached = new TreeSet<>();
 
+    /** The time at which the request behind wrong data began, or 0. */
+    private final long requestStart;
+
     private int passing;
     private int failing;
 
     Differences(Chronicle run, SourceFile.Finder sources) {
         this.sources = sources;
         facts = FactFinder.find(run, sources);
+        requestStart = DisputedValues.wrongData(run).map(WrongData::from).orElse(0L);
     }
 
     /** Adds a passing run that lacks one of the faults or thread switches. */
@@ -71,7 +76,10 @@ final class Differences {
         return keys;
     }
 
-    /** Returns the few facts that agree best with the results of the variants. Without a passing run, returns the latest ones. */
+    /**
+     * Returns the few facts that agree best with the results of the variants. Without a passing run, returns the latest ones, but no log line that
+     * preceded the request behind wrong data, such as the output of the boot.
+     */
     private Stream<Fact> select(Fact.Type type) {
         Comparator<Map.Entry<FactKey, Occurrence>> byTime =
                 Comparator.comparingLong(each -> each.getValue().time());
@@ -79,6 +87,9 @@ final class Differences {
                 Comparator.comparingDouble(each -> mismatch(each.getKey()));
         return facts.entrySet().stream()
                 .filter(each -> each.getKey().type() == type && isRelevant(each.getKey()))
+                .filter(each -> passing > 0
+                        || type != Fact.Type.LOG_LINE
+                        || each.getValue().time() >= requestStart)
                 .sorted(passing == 0 ? byTime.reversed() : byMismatch.thenComparing(byTime))
                 .limit(type.shownMax)
                 .map(each -> each.getValue().fact().get());

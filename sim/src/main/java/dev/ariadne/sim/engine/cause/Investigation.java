@@ -197,10 +197,10 @@ public final class Investigation {
                     .or(() -> FirstDifference.find(run, last.undisturbed, last.fault))
                     .ifPresent(sections::add);
         }
-        anomaly.ifPresent(
-                seen -> sections.add(Section.of(Section.Kind.ANOMALY, "Anomaly:", seen)));
+        anomaly.ifPresent(seen -> sections.add(Section.of(Section.Kind.ANOMALY, "Anomaly:", seen)));
         switches.filter(found -> !found.concernsFailure())
-                .ifPresent(found -> sections.add(Section.of(Section.Kind.SWITCHES, "Thread switches that led to it:", found)));
+                .ifPresent(found ->
+                        sections.add(Section.of(Section.Kind.SWITCHES, "Thread switches that led to it:", found)));
         return sections;
     }
 }

@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param table the steps of two concurrent actors, or null
  */
 public record Section(
-        Kind kind, String heading, List<String> prose, List<Activity> activities, @Nullable SideBySide table) {
+        Kind kind,
+        String heading,
+        List<String> prose,
+        List<Activity> activities,
+        @Nullable SideBySide table) {
     /** The subjects of sections. The JSON results use these names. */
     public enum Kind {
         INVARIANT,

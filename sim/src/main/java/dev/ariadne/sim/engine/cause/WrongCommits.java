@@ -98,7 +98,10 @@ public final class WrongCommits {
         own = all.stream()
                 .filter(commit -> commit.steps.stream().anyMatch(this::hasIdentifier))
                 .toList();
-        sites = new CallSites(all.stream().flatMap(commit -> commit.steps.stream()).map(Step::call).toList());
+        sites = new CallSites(all.stream()
+                .flatMap(commit -> commit.steps.stream())
+                .map(Step::call)
+                .toList());
     }
 
     /** @param showsRace whether the report lacks another table of two concurrent transactions */

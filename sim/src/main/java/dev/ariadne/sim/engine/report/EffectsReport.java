@@ -96,27 +96,34 @@ public final class EffectsReport {
                 .sorted(Comparator.comparing(change -> !change.column().isEmpty()))
                 .forEach(change -> lines.add(
                         line(change, RowsHtml.value(change.before()) + " → " + RowsHtml.value(change.after()), shown)));
-        int rows = (int) changes.owned().stream().filter(change -> change.column().isEmpty()).count();
+        int rows = (int) changes.owned().stream()
+                .filter(change -> change.column().isEmpty())
+                .count();
         lines.addAll(
                 rows,
                 Stream.concat(
                                 changes.unowned().stream()
-                                        .map(change -> line(change, RowsHtml.value(change.after()) + " without an owner", shown)),
-                                changes.shared().stream().map(change -> line(change, RowsHtml.value(change.after()), shown)))
+                                        .map(change -> line(
+                                                change, RowsHtml.value(change.after()) + " without an owner", shown)),
+                                changes.shared().stream()
+                                        .map(change -> line(change, RowsHtml.value(change.after()), shown)))
                         .toList());
         shown.addAll(changes.owned());
         shown.addAll(changes.unowned());
         String sentence = "<p>" + subject + " " + CoveragePage.escape(result);
         return lines.isEmpty()
                 ? sentence + ", and changed no data that is compared.</p>\n"
-                : sentence + ":</p>\n<div class=changes>" + RowsHtml.folded(lines, CHANGES_SHOWN, "more change") + "</div>\n";
+                : sentence + ":</p>\n<div class=changes>" + RowsHtml.folded(lines, CHANGES_SHOWN, "more change")
+                        + "</div>\n";
     }
 
     private static String line(RowChange change, String amount, List<RowChange> shown) {
         boolean isRepeated = !change.cells().isEmpty()
                 && shown.stream()
-                        .anyMatch(other -> other.table().equals(change.table()) && other.cells().equals(change.cells()));
-        return "<div class=change><div class=fact><b>" + CoveragePage.escape(change.label()) + "</b> " + amount + "</div> "
-                + (isRepeated ? "<em>with the same values as above</em>" : RowsHtml.cells(change.cells())) + "</div>\n";
+                        .anyMatch(other -> other.table().equals(change.table())
+                                && other.cells().equals(change.cells()));
+        return "<div class=change><div class=fact><b>" + CoveragePage.escape(change.label()) + "</b> " + amount
+                + "</div> " + (isRepeated ? "<em>with the same values as above</em>" : RowsHtml.cells(change.cells()))
+                + "</div>\n";
     }
 }

@@ -46,11 +46,19 @@ class CallSitesTest {
     @Test
     void method_with_both_the_check_and_the_write_is_shown_at_any_depth() {
         assertThat(describe(
-                        call("select 1", "Dao.get.1", "Cache.get.2", "Realm.get.3", "Util.find.4", "Api.add.5", "Filter.run.9"),
+                        call(
+                                "select 1",
+                                "Dao.get.1",
+                                "Cache.get.2",
+                                "Realm.get.3",
+                                "Util.find.4",
+                                "Api.add.5",
+                                "Filter.run.9"),
                         call("insert", "Dao.put.6", "Api.add.7", "Filter.run.9"),
                         call("COMMIT", "Filter.run.10")))
                 .first()
-                .isEqualTo("Dao.java:1 in get (called from Cache.java:2 in get, Realm.java:3 in get, Api.java:5 in add)");
+                .isEqualTo(
+                        "Dao.java:1 in get (called from Cache.java:2 in get, Realm.java:3 in get, Api.java:5 in add)");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -58,6 +59,24 @@ class InvestigationTest {
                 "shop:80",
                 millis,
                 isAnswered ? "paid" : "Connection reset");
+    }
+
+    @Test
+    void last_log_lines_of_wrong_data_omit_the_boot() {
+        Chronicle chronicle = new Chronicle();
+        Trace trace = new Trace(chronicle);
+        add(trace, 1, SERVER, Kind.LOG, "out", 0, "Welcome to the shop");
+        add(trace, 7, SERVER, Kind.LOG, "out", 0, "stock=-1");
+        var parts = new WrongData.Parts(List.of(), List.of(), List.of());
+        trace.attach(new WrongData("wrong", List.of(), List.of(), List.of(), List.of(), 5 * MILLI, parts));
+        trace.tellViolation(20 * MILLI, 0, "Wrong data", "wrong");
+
+        assertThat(new Differences(chronicle, (name, file) -> Optional.empty())
+                        .events()
+                        .lines())
+                .singleElement()
+                .asString()
+                .contains("stock=-1");
     }
 
     private static Chronicle run(boolean fails) {

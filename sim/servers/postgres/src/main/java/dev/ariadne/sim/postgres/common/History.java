@@ -112,16 +112,21 @@ public final class History implements CommitLog {
             Activity send = sends.get(statement);
             return new Call(statement.sql, send == null ? Origin.NONE : send.origin());
         };
-        Supplier<CallSites> sites = Suppliers.memoize(() -> new CallSites(
-                committed.stream().flatMap(next -> next.statements.stream()).map(callOf).toList()));
+        Supplier<CallSites> sites = Suppliers.memoize(() -> new CallSites(committed.stream()
+                .flatMap(next -> next.statements.stream())
+                .map(callOf)
+                .toList()));
 
         List<Transaction> transactions = new ArrayList<>();
         for (Ended next : committed) {
             List<Transaction.Step> steps = new ArrayList<>();
             for (Statement statement : next.statements) {
                 Supplier<String> place = () -> sites.get()
-                        .describe(callOf.apply(statement), next.statements.stream().map(callOf).toList());
-                steps.add(new Transaction.Step(statement, order.getOrDefault(statement, 0), sends.get(statement), place));
+                        .describe(
+                                callOf.apply(statement),
+                                next.statements.stream().map(callOf).toList());
+                steps.add(
+                        new Transaction.Step(statement, order.getOrDefault(statement, 0), sends.get(statement), place));
             }
             transactions.add(
                     new Transaction(next.client, chronicle.nameOf(next.client.machine()), steps, next.position));

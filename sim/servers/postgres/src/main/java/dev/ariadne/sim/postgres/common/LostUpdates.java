@@ -2,7 +2,10 @@ package dev.ariadne.sim.postgres.common;
 
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.cause.CauseFinder;
+import dev.ariadne.sim.engine.cause.DisputedValues;
 import dev.ariadne.sim.engine.cause.SideBySide;
+import dev.ariadne.sim.observe.RowChange;
+import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.postgres.common.Transaction.Step;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
@@ -12,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,6 +33,10 @@ final class LostUpdates implements CauseFinder {
     private static final int READS_MAX = 4;
 
     private static final Pattern NUMBER_OR_FLAG = Pattern.compile("(?i)-?[\\d.]+|t|f|true|false");
+
+    /** Matches a timestamp, or a recent time in seconds or a smaller unit since 1970. */
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d.*|[12]\\d{9}(\\d{3}){0,3}");
+
     private static final Map<String, String> KEYWORDS = Map.of("null", "NULL", "true", "t", "false", "f");
 
     private record Access(Transaction transaction, Step step, RowAccess rows) {}
@@ -35,9 +44,19 @@ final class LostUpdates implements CauseFinder {
     /**
      * @param victim the update that was lost
      * @param reread a later read that returned the victim's value, which the write ignored; null if there was none
+     * @param columns the columns whose changes were lost
      */
     private record Loss(
-            Access read, Access victim, @Nullable Access reread, Access write, String column) {}
+            Access read, Access victim, @Nullable Access reread, Access write, List<String> columns) {
+        /** Returns the column that a report names. */
+        String column() {
+            return columns.get(0);
+        }
+
+        Loss naming(String column) {
+            return new Loss(read, victim, reread, write, List.of(column));
+        }
+    }
 
     private final History history;
 
@@ -64,7 +83,40 @@ final class LostUpdates implements CauseFinder {
                 losses.add(loss);
             }
         }
-        return losses.isEmpty() ? List.of() : List.of(explain(losses.get(0), losses.size()));
+        Optional<Loss> shown = DisputedValues.wrongData(chronicle)
+                .map(wrong -> lossBehind(wrong, losses, DisputedValues.of(chronicle)))
+                .orElseGet(() -> losses.stream().findFirst());
+        return shown.map(loss -> explain(loss, losses.size())).stream().toList();
+    }
+
+    /** Returns a loss that may explain wrong data. It prefers the operation's own transactions, and then the wrong columns. */
+    private static Optional<Loss> lossBehind(WrongData wrong, List<Loss> losses, DisputedValues identifiers) {
+        Predicate<Loss> isOfOperation = loss -> Stream.of(loss.read, loss.write)
+                .anyMatch(access ->
+                        identifiers.inData(access.step.statement().data()).isPresent());
+        return losses.stream()
+                .flatMap(loss -> loss.columns.stream().map(loss::naming))
+                .filter(loss ->
+                        isOfWrongColumn(loss, wrong) || (isOfOperation.test(loss) && mayDecideOtherData(loss, wrong)))
+                .min(Comparator.comparing((Loss loss) -> !isOfOperation.test(loss))
+                        .thenComparing(loss -> !isOfWrongColumn(loss, wrong)));
+    }
+
+    private static Stream<RowChange> wrongCells(Loss loss, WrongData wrong) {
+        return wrong.parts().rows().stream()
+                .filter(row -> !row.column().isEmpty()
+                        && loss.write.rows.tables().stream().anyMatch(row::isOfTable));
+    }
+
+    private static boolean isOfWrongColumn(Loss loss, WrongData wrong) {
+        return wrongCells(loss, wrong).anyMatch(row -> row.isOfColumn(loss.column()));
+    }
+
+    /** A stale status can lead to a wrong row in another table. A timestamp is overwritten by any two concurrent updates, so it explains nothing. */
+    private static boolean mayDecideOtherData(Loss loss, WrongData wrong) {
+        return wrongCells(loss, wrong).findAny().isEmpty()
+                && !TIME.matcher(loss.write.rows.overwritten().getOrDefault(loss.column(), ""))
+                        .matches();
     }
 
     /** Returns the loss that a statement causes, or null. Only the reads since the client's last update of the row count. */
@@ -84,12 +136,12 @@ final class LostUpdates implements CauseFinder {
         for (int age = 0; age < reads.size(); age++) {
             Access read = reads.get(age);
             for (Access victim : sameRow) {
-                for (String column : overwrittenChanges(read, victim, write)) {
-                    if (age == 0) {
-                        return new Loss(read, victim, null, write, column);
-                    } else if (isStale(write, column, reads.subList(0, age + 1))) {
-                        return new Loss(read, victim, reads.get(0), write, column);
-                    }
+                List<Access> sinceRead = reads.subList(0, age + 1);
+                List<String> columns = overwrittenChanges(read, victim, write).stream()
+                        .filter(column -> sinceRead.size() == 1 || isStale(write, column, sinceRead))
+                        .toList();
+                if (!columns.isEmpty()) {
+                    return new Loss(read, victim, age == 0 ? null : reads.get(0), write, columns);
                 }
             }
         }
@@ -99,7 +151,10 @@ final class LostUpdates implements CauseFinder {
     /** Returns the columns that the victim changed and committed between a read of them and a write to them. */
     private static List<String> overwrittenChanges(Access read, Access victim, Access write) {
         int commit = victim.transaction.last().order();
-        if (!victim.rows.isUpdate() || commit < read.step.order() || commit > write.step.order()) {
+        // A commit releases its row locks before it responds, so a waiting write can complete first.
+        boolean precedesWrite = commit <= write.step.order()
+                || (write.step.statement().hasWaited && !victim.transaction.equals(write.transaction));
+        if (!victim.rows.isUpdate() || commit < read.step.order() || !precedesWrite) {
             return List.of();
         }
         // An ORM writes all columns, including those that neither transaction has changed.
@@ -198,7 +253,7 @@ final class LostUpdates implements CauseFinder {
     private static Cause explain(Loss loss, int count) {
         Transaction overwriter = loss.write.transaction;
         Transaction victim = loss.victim.transaction;
-        String row = String.join("", loss.write.rows.tables()) + "." + loss.column + " where "
+        String row = String.join("", loss.write.rows.tables()) + "." + loss.column() + " where "
                 + loss.write.rows.key().entrySet().stream()
                         .map(part -> part.getKey() + " = " + part.getValue())
                         .collect(Collectors.joining(" and "));
@@ -224,7 +279,7 @@ final class LostUpdates implements CauseFinder {
                         ? "To prevent this, read with FOR UPDATE, check a version column, or compute the value in the UPDATE."
                         : "To prevent this, check a version column (@Version in JPA), or read with FOR UPDATE in the transaction that writes.");
         if (count > 1) {
-            details.add("This is the first of " + count + " lost updates in the run.");
+            details.add("This is one of " + count + " lost updates in the run.");
         }
         return new Cause(
                 Cause.Kind.LOST_UPDATE,
