@@ -3,6 +3,7 @@ package workloads;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.Policy;
@@ -69,6 +70,68 @@ class HttpSessionTest {
         assertThat(Runs.describe(run)).isEqualTo("passed");
         assertThat(RUNS.plan("automaticCookies", run.plan()).world().trace().hash())
                 .isEqualTo(run.world().trace().hash());
+    }
+
+    @SimTest(seeds = 1, strict = true)
+    void script_sends_the_headers_that_the_jdk_restricts(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/header?Expect", "body")
+                        .withHeader("Expect", "100-continue")
+                        .expect("[100-continue]body")
+                        .get("/header?Connection")
+                        .withHeader("Connection", "close")
+                        .expect("[close]")
+                        .get("/header?Upgrade")
+                        .withHeader("Upgrade", "other")
+                        .expect("[other]")
+                        .post("/status/303?/header?Content-Type", "body")
+                        .withHeader("Content-Length", "4")
+                        .expect("one null"));
+    }
+
+    @SimTest(seeds = 1, strict = true)
+    void host_header_stays_with_its_server_after_a_redirect(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().header("Host", "tenant.example")
+                        .followingRedirects(true)
+                        .get("/header?Host")
+                        .expect("one [tenant.example]")
+                        .get("/status/302?http://tenant.example/header?Host")
+                        .expect("one [tenant.example]")
+                        .get("/status/302?http://two/header?Host")
+                        .expect("two [two]"));
+    }
+
+    @SimTest(seeds = 1)
+    void client_of_the_test_keeps_the_restrictions_of_the_jdk(Sim sim) {
+        sim.server("one", Portal.class, "one").readyOnPort(80);
+        sim.client("app", () -> {
+            script().header("Host", "tenant.example")
+                    .get("/header?Host")
+                    .expect("tenant")
+                    .open()
+                    .run("app-1");
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> HttpRequest.newBuilder().header("Host", "other"));
+        });
+        sim.run();
+    }
+
+    static void hostHeader(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().header("Host", "tenant.example").get("/header?Host").expect("tenant"));
+    }
+
+    @Test
+    void plan_of_version_06_keeps_the_restrictions_of_the_jdk() {
+        Plan plan = RUNS.seed("hostHeader", 1).plan();
+        assertThat(Runs.describe(RUNS.plan("hostHeader", plan))).isEqualTo("passed");
+
+        Plan older = plan.withKnobs(Maps.filterKeys(plan.knobs(), knob -> !knob.equals("workload.restricted-headers")));
+        assertThat(Runs.describe(RUNS.plan("hostHeader", older))).contains("restricted header name");
     }
 
     @SimTest(seeds = 1)

@@ -56,6 +56,8 @@ public final class Portal {
             }
             case "/guarded" -> reply(exchange, (token + cookie).isEmpty() ? 302 : 200, "hello", "Location", query);
             case "/me" -> reply(exchange, cookie.contains("s=") ? 200 : 401, "me");
+            case "/header" ->
+                reply(exchange, 200, name + " " + exchange.getRequestHeaders().get(query) + body);
             case "/mirror" -> reply(exchange, 200, body);
             case "/render" -> reply(exchange, 200, body.replace("{word}", "Ada"));
             case "/unique" -> reply(exchange, expiries.put(body, now) == null ? 201 : 303, "", "Location", "/list");

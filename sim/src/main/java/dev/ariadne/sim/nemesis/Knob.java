@@ -133,6 +133,11 @@ public enum Knob {
             TRUE,
             FALSE,
             "`withHeader` can [replace a script's cookies](http-scripts.md#cookies-and-redirects)."),
+    RESTRICTED_HEADERS(
+            "workload.restricted-headers",
+            TRUE,
+            FALSE,
+            "A script can send `Host` and the other headers that the JDK's client rejects."),
     PLAIN_HTTP(
             "workload.plain-http",
             FALSE,

@@ -6,7 +6,7 @@ import dev.ariadne.sim.workload.load.Reference;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * those releases.
  *
  * @param replacesCookies whether the {@code Cookie} header of a single request replaces the cookies of the session
+ * @param sendsRestrictedHeaders whether the script sends headers that the JDK's client would reject, such as {@code Host}
  * @param escapesValues whether a body escapes its saved values
  * @param validatesJson whether malformed JSON can be a wrong response
  * @param literalNames the built-in placeholders that the script means as text
@@ -24,6 +25,7 @@ record Dialect(
         RedirectRule redirects,
         MissingData missingData,
         boolean replacesCookies,
+        boolean sendsRestrictedHeaders,
         boolean escapesValues,
         boolean validatesJson,
         List<String> literalNames,
@@ -56,13 +58,13 @@ record Dialect(
 
     /** Returns the dialect of a script that the test has opened itself. Such a script has no access to the plan. */
     static Dialect withoutLoad(Script script) {
-        return current(script, /* checksEffects= */ false, () -> false);
+        return current(script, /* checksEffects= */ false, knob -> knob == Knob.RESTRICTED_HEADERS);
     }
 
     /** @param replaysPlainHttp the result of {@link #replaysPlainHttp} */
     static Dialect of(Script script, Harness harness, boolean checksEffects, boolean replaysPlainHttp) {
         if (harness.chooses(Knob.STANDARD_HTTP) || !fitsRelease05(script) || checksEffects) {
-            return current(script, checksEffects, () -> harness.chooses(Knob.REPLACED_COOKIES));
+            return current(script, checksEffects, harness::chooses);
         }
         boolean isRelease04 = replaysPlainHttp && fitsRelease04(script);
         return new Dialect(
@@ -70,14 +72,15 @@ record Dialect(
                 isRelease04 ? RedirectRule.IGNORED : RedirectRule.TRUSTED,
                 isRelease04 ? MissingData.ORDINARY_FAILURE : MissingData.EXCUSED_BY_RESTART,
                 /* replacesCookies= */ true,
+                /* sendsRestrictedHeaders= */ false,
                 /* escapesValues= */ false,
                 /* validatesJson= */ false,
                 textOfRelease05(script),
                 fitsRelease04(script));
     }
 
-    /** @param mayReplaceCookies is false for a plan of version 0.6, which added the header's cookies to those of every script */
-    private static Dialect current(Script script, boolean checksEffects, BooleanSupplier mayReplaceCookies) {
+    /** @param knobs are off in a plan of version 0.6, which added the header's cookies to those of every script, and kept the JDK's restrictions */
+    private static Dialect current(Script script, boolean checksEffects, Predicate<Knob> knobs) {
         boolean mayBeOlder = fitsRelease05(script) && !checksEffects;
         return new Dialect(
                 CookieRule.CHOSEN,
@@ -85,7 +88,8 @@ record Dialect(
                 MissingData.EXCUSED_BY_RESTART_OR_EXPIRY,
                 mayBeOlder
                         && script.declared.stream().anyMatch(ScriptRequest::hasCookieHeader)
-                        && mayReplaceCookies.getAsBoolean(),
+                        && knobs.test(Knob.REPLACED_COOKIES),
+                hasRestrictedHeader(script) && knobs.test(Knob.RESTRICTED_HEADERS),
                 /* escapesValues= */ true,
                 /* validatesJson= */ true,
                 mayBeOlder ? textOfRelease05(script) : List.of(),
@@ -104,6 +108,12 @@ record Dialect(
                                 .get(Reference.measurementOf(workload, NEEDS_SESSION))
                                 .orElse(0)
                         == 0;
+    }
+
+    private static boolean hasRestrictedHeader(Script script) {
+        return Stream.concat(Stream.of(script.headers), script.declared.stream().map(request -> request.headers))
+                .flatMap(headers -> headers.keySet().stream())
+                .anyMatch(name -> name.matches("(?i)connection|content-length|expect|host|upgrade"));
     }
 
     /** Returns the placeholders that were ordinary text in version 0.5. */

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.http;
 
 import com.google.common.base.Splitter;
+import dev.ariadne.sim.hook.net.HeaderHooks;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -65,8 +66,12 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
                     || script.isInstance(uri)
                     || SimThread.simulate(() -> shared.adoptedOrigins.contains(current));
             URI scope = script.onInstance(uri, 0);
-            HttpRequest built = build(request, uri, isSeeOther, isTrusted, session.cookiesFor(scope, mode, isTrusted));
-            HttpResponse<String> received = await(shared.client.sendAsync(built, HttpResponse.BodyHandlers.ofString()));
+            List<String> cookies = session.cookiesFor(scope, mode, isTrusted);
+            Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, cookies));
+            if (shared.dialect.sendsRestrictedHeaders() && !current.equals(origin) && !script.isInstance(uri)) {
+                headers.remove("host");
+            }
+            HttpResponse<String> received = await(submit(request, uri, isSeeOther, headers));
             int status = received.statusCode();
             String remark = isTrusted ? "" : " (without credentials, because HttpScript.to does not list that origin)";
             Response response = new Response(
@@ -100,7 +105,9 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
                 throw new IOException(name + " was redirected more than " + REDIRECTS_MAX + " times.");
             }
             isSeeOther |= status == 303 || (status < 303 && request.method.equals("POST"));
-            uri = target.get();
+            uri = shared.dialect.sendsRestrictedHeaders()
+                    ? Redirects.onVirtualHost(target.get(), uri, headers.get("host"))
+                    : target.get();
         }
     }
 
@@ -127,9 +134,20 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
                         .isPresent();
     }
 
-    private HttpRequest build(
-            ScriptRequest request, URI uri, boolean isSeeOther, boolean isTrusted, List<String> pairs) {
-        Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, pairs));
+    private CompletableFuture<HttpResponse<String>> submit(
+            ScriptRequest request, URI uri, boolean isSeeOther, Map<String, String> headers) {
+        Supplier<CompletableFuture<HttpResponse<String>>> send = () ->
+                shared.client.sendAsync(build(request, uri, isSeeOther, headers), HttpResponse.BodyHandlers.ofString());
+        if (!shared.dialect.sendsRestrictedHeaders()) {
+            return send.get();
+        } else if (isSeeOther || request.body.isEmpty()) {
+            headers.remove("content-length"); // these headers describe a body, which a redirect may have dropped
+            headers.remove("expect");
+        }
+        return HeaderHooks.withoutRestrictions(send);
+    }
+
+    private HttpRequest build(ScriptRequest request, URI uri, boolean isSeeOther, Map<String, String> headers) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(uri);
         if (isSeeOther || request.body.isEmpty()) {
             boolean becomesGet = isSeeOther && (!shared.dialect.checksRedirects() || !request.method.equals("HEAD"));

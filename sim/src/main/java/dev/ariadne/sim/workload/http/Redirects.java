@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves the targets of redirects, and recognizes the kinds of pages to which they lead. */
 final class Redirects {
@@ -32,6 +33,20 @@ final class Redirects {
         return URI.create(base.resolve(reference.replace(" ", "%20"))
                 .toString()
                 .replaceFirst("^(\\w+://[^/]*)(/\\.\\.?(?=/))+", "$1"));
+    }
+
+    /** A server builds its locations from the {@code Host} header, whose name need not exist. Such a target is on the server that has responded. */
+    static URI onVirtualHost(URI target, URI server, @Nullable String host) {
+        String authority = target.getRawAuthority();
+        if (host == null || authority == null || !target.getScheme().equalsIgnoreCase(server.getScheme())) {
+            return target;
+        }
+        // Some servers add their own port to a name without a port.
+        if (!authority.equalsIgnoreCase(host) && !authority.equalsIgnoreCase(host + ":" + server.getPort())) {
+            return target;
+        }
+        String rest = target.toString().substring((target.getScheme() + "://" + authority).length());
+        return URI.create(server.getScheme() + "://" + server.getRawAuthority() + rest);
     }
 
     static String originOf(URI uri) {

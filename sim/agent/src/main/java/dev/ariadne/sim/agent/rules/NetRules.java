@@ -264,5 +264,10 @@ final class NetRules {
             rules.callWithin(type, register, "SocketHooks.register");
         }
         rules.answer(client + ".isReferenced()Z", "SocketHooks.isReferenced");
+        rules.read("jdk/internal/net/http/common/Utils.ALLOWED_HEADERS", "HeaderHooks.allowed");
+        rules.search(
+                "jdk/internal/net/http/HttpRequestBuilderImpl",
+                "jdk/internal/net/http/HttpRequestImpl",
+                "jdk/internal/net/http/ImmutableHttpRequest");
     }
 }
