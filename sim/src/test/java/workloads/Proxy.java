@@ -25,7 +25,7 @@ import java.util.logging.Logger;
 /** A server that forwards each line to {@link Echo}. Its argument selects how it reacts to an outage. */
 @SuppressWarnings({"FutureReturnValueIgnored", "AddressSelection"})
 final class Proxy {
-    private static final int PORT = 7001;
+    static final int PORT = 7001;
     private static final int TIMEOUT = 100;
 
     private final String mode;

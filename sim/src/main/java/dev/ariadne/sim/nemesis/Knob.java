@@ -104,6 +104,11 @@ public enum Knob {
             TRUE,
             FALSE,
             "A run with races between requests learns their effects itself, instead of using the learning run."),
+    AWAITED_EXPIRY(
+            "workload.awaited-expiry",
+            TRUE,
+            FALSE,
+            "A run that would report `GROWTH` first [waits for the resources to expire](checks.md#resources-that-expire)."),
     POWER_LOSS_FIRST(
             "workload.power-loss-first",
             ODD_SEEDS,

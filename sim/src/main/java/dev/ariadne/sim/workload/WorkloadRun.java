@@ -100,6 +100,13 @@ final class WorkloadRun {
                 : new RequestSender.OfJava(workload.name, current::run);
     }
 
+    /** Returns the machines whose processes do not survive the end of the load. */
+    Stream<Machine> restartedAtEnd() {
+        return Stream.concat(
+                isEmbedded ? Stream.of(workload.machine) : Stream.empty(),
+                workload.setup instanceof HttpScript http ? http.builder.losingPower().stream() : Stream.empty());
+    }
+
     /** Checks the data at the end of the load. A service that has not recovered cannot have completed its work. */
     void checkFinally() {
         if (effects != null && load().isBroken() && !CheckedLoad.learnsEffects(harness)) {

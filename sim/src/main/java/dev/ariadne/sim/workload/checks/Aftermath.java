@@ -7,16 +7,16 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Resources;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Usage;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.socket.Repetitions;
 import dev.ariadne.sim.workload.load.Call;
 import dev.ariadne.sim.workload.load.Harness;
+import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.LoadCheck;
 import dev.ariadne.sim.workload.load.Reference;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * run compares its own amounts with those. Threads, sockets and collections count only when the system is idle, so that pools and queues can shrink
  * first. Retries and periodic tasks count in every process of the run, because a later crash would remove the evidence.
  *
- * <p>The alarms wait for the end of the test. They neither hide a failed assertion nor change the failure of a saved plan.
+ * <p>The alarms wait for the end of the test. They neither hide a failed assertion nor change the failure of a saved plan. The wait for {@link
+ * Leftovers} that may still expire follows the end of the test too.
  */
 public final class Aftermath implements LoadCheck {
     /** A pool or a cache may keep a few more entries after a burst. A lower value finds slower leaks, but raises false alarms. */
@@ -46,8 +47,9 @@ public final class Aftermath implements LoadCheck {
     private final Harness harness;
     private final LongSupplier operations;
     private final Map<String, History> collections = new LinkedHashMap<>();
-    private final List<Usage> leftovers = new ArrayList<>();
+    private final Leftovers leftovers;
     private long nextSample;
+    private boolean awaitsExpiry;
 
     /** The size of one collection in one process. */
     private static final class History {
@@ -65,6 +67,7 @@ public final class Aftermath implements LoadCheck {
     public Aftermath(Harness harness, LongSupplier operations) {
         this.harness = harness;
         this.operations = operations;
+        leftovers = new Leftovers(harness);
     }
 
     /** Samples the collections. A timer would add events to the run. */
@@ -92,16 +95,19 @@ public final class Aftermath implements LoadCheck {
 
     /** Returns the resources that are numerous enough for a comparison. This needs no reference run. */
     private Stream<Usage> candidates() {
+        return harness.machines().stream().flatMap(this::candidates);
+    }
+
+    private Stream<Usage> candidates(Machine machine) {
         if (harness.isUndisturbed()
                 || harness.schedule().dense().isPresent()
                 || harness.alarms().isAccepted(GenericCheck.GROWTH)) {
             return Stream.empty();
         }
-        return harness.machines().stream()
-                .flatMap(machine -> Stream.concat(
+        return Stream.concat(
                         Resources.handles(machine),
                         Resources.collectionsWithoutLimit(machine)
-                                .filter(usage -> hasGrown(collections.get(keyOf(machine, usage))))))
+                                .filter(usage -> hasGrown(collections.get(keyOf(machine, usage)))))
                 .filter(usage -> usage.amount() >= SURPLUS_MIN);
     }
 
@@ -132,11 +138,15 @@ public final class Aftermath implements LoadCheck {
         return candidates().anyMatch(this::isSurplus);
     }
 
-    /** A run with long outages has more operations than the reference run, so the data of a correct program is larger too. */
     private boolean isSurplus(Usage usage) {
-        OptionalLong usualOperations = harness.reference().get(OPERATIONS);
-        double scale = Math.max(1, operations.getAsLong() / Math.max(1.0, (double) usualOperations.orElse(0)));
-        return usualOperations.isPresent() && usage.amount() >= 2 * scale * usualAmount(usage) + SURPLUS_MIN;
+        return harness.reference().get(OPERATIONS).isPresent() && usage.amount() >= surplusMin(usage);
+    }
+
+    /** A run with long outages has more operations than the reference run, so the data of a correct program is larger too. */
+    private double surplusMin(Usage usage) {
+        long usualOperations = harness.reference().get(OPERATIONS).orElse(0);
+        double scale = Math.max(1, operations.getAsLong() / Math.max(1.0, (double) usualOperations));
+        return 2 * scale * usualAmount(usage) + SURPLUS_MIN;
     }
 
     private long usualAmount(Usage usage) {
@@ -169,7 +179,12 @@ public final class Aftermath implements LoadCheck {
         if (harness.reference().isBeingMeasured()) {
             measure();
         } else {
-            candidates().filter(this::isSurplus).forEach(leftovers::add);
+            awaitsExpiry = harness.chooses(Knob.AWAITED_EXPIRY);
+            for (Machine machine : harness.machines()) {
+                candidates(machine)
+                        .filter(this::isSurplus)
+                        .forEach(usage -> leftovers.add(machine, usage, surplusMin(usage)));
+            }
             listBacklogs();
         }
     }
@@ -220,8 +235,18 @@ public final class Aftermath implements LoadCheck {
         return harness.reference().get("machine" + machine.id() + ".open-files").isPresent();
     }
 
+    /**
+     * Waits for the leftovers of processes that the run is about to restart. The test can notice this wait, for example because its own data expires,
+     * so the wait takes place only if the run would otherwise fail.
+     */
+    public void beforeRestart(List<Machine> restarted, List<Load> loads) {
+        if (awaitsExpiry && leftovers.areOnAnyOf(restarted) && harness.alarms().fails(GenericCheck.GROWTH)) {
+            leftovers.awaitExpiry(loads);
+        }
+    }
+
     /** Must be called once when the test has reached its end, because all loads share this check. */
-    public void report() {
+    public void report(List<Load> loads) {
         if (!harness.alarms().isWatching()) {
             return;
         }
@@ -232,11 +257,19 @@ public final class Aftermath implements LoadCheck {
             activities.forEach(this::measure);
         } else if (!harness.isUndisturbed()) {
             activities.forEach(this::compareActivity);
-            leftovers.forEach(usage -> raise(
-                    GenericCheck.GROWTH,
-                    usage,
-                    " when the system is idle after the faults, but at most " + usualAmount(usage)
-                            + " without faults."));
+            if (awaitsExpiry && leftovers.canExpire() && !harness.alarms().isAccepted(GenericCheck.GROWTH)) {
+                harness.runUnchecked(() -> {
+                    leftovers.awaitExpiry(loads);
+                    leftovers.provokeExpiry(loads);
+                });
+            }
+            leftovers
+                    .usages()
+                    .forEach(usage -> raise(
+                            GenericCheck.GROWTH,
+                            usage,
+                            " when the system is idle after the faults, but at most " + usualAmount(usage)
+                                    + " without faults."));
         }
     }
 

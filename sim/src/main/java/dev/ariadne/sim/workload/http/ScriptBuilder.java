@@ -47,6 +47,11 @@ public final class ScriptBuilder {
         return script.isDurable;
     }
 
+    /** Returns the machines that lose power at the end of the run. */
+    public List<Machine> losingPower() {
+        return List.copyOf(script.losingPower);
+    }
+
     public void usingAllPlaceholders() {
         script.usesAllPlaceholders = true;
     }

@@ -39,6 +39,9 @@ public interface Harness {
     /** Advances simulated time. */
     void idle(Duration time);
 
+    /** Continues a run whose test has ended. A failure only ends the given phase early, and does not change the verdict. */
+    void runUnchecked(Runnable phase);
+
     List<Machine> machines();
 
     /** Returns whether no fault has begun so far, including those that the test scripts. */
@@ -64,6 +67,9 @@ public interface Harness {
 
     /** Also renews the run's limit of real time. */
     void enter(Phase phase);
+
+    /** Restarts the period after which the run counts as hanging. */
+    void renewTimeLimit();
 
     /** Prints lines if this is the first run of a search. */
     void announce(List<String> lines);
