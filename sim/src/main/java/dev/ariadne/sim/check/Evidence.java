@@ -22,7 +22,7 @@ public record Evidence(List<Fact> facts) {
 
     /** The names of the constants are part of the IDs of findings. */
     public enum Kind {
-        /** A request as the test declares it, with its placeholders. */
+        /** A request as the test declares it, with its placeholders, or the sender and the target of a retry storm. */
         REQUEST,
         STATUS,
         /** The part of a response that is wrong, such as a JSON pointer. */

@@ -105,6 +105,7 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
         return new Usage(
                 Usage.Kind.ENDED_TASKS,
                 code + " " + task.thrown.getClass().getName(),
+                "",
                 1,
                 text,
                 List.of(stack),

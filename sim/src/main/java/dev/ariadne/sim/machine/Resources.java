@@ -45,7 +45,8 @@ public final class Resources {
         return processOf(machine).flatMap(process -> process.sockets.usage().connections().stream());
     }
 
-    private static String withoutNumbers(String name) {
+    /** Removes the parts of a name that can differ between two runs with one bug. */
+    public static String withoutNumbers(String name) {
         return NUMBER.matcher(name).replaceAll("#");
     }
 
@@ -130,14 +131,19 @@ public final class Resources {
         return machine.machines().activities.get(machine.id()).stream()
                 .flatMap(each -> Stream.concat(
                         each.tasks.usage(tasksEndedSince),
-                        Stream.of(new Usage(
-                                Usage.Kind.RETRIES,
-                                withoutNumbers(machine.name()),
-                                each.requests.peak(),
-                                machine.name() + " repeated a request, and got " + each.requests.peak()
-                                        + " equal responses within one second",
-                                each.requests.stack(),
-                                null))));
+                        each.requests.longest().stream().map(storm -> ofRetries(machine, storm))));
+    }
+
+    private static Usage ofRetries(Machine machine, Repetitions.Storm storm) {
+        return new Usage(
+                Usage.Kind.RETRIES,
+                withoutNumbers(machine.name()),
+                storm.target(),
+                storm.attempts(),
+                machine.name() + " repeated a request, and got " + storm.attempts()
+                        + " equal responses within one second",
+                storm.stack(),
+                null);
     }
 
     /** Warns about the sockets that a program has not closed although it has seen their connections end. This needs no workload and takes no time. */

@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The amount of one resource or activity of a process.
  *
  * @param name identifies the resource in all runs and on all machines
+ * @param target the peer and the route of repeated requests, or else an empty string
  * @param text states the amount for a report
  */
 @Internal
 public record Usage(
         Kind kind,
         String name,
+        String target,
         long amount,
         String text,
         List<StackTraceElement> stack,
@@ -34,6 +36,6 @@ public record Usage(
     }
 
     Usage(Kind kind, String name, long amount, String text, StackTraceElement... stack) {
-        this(kind, name, amount, text, List.of(stack), null);
+        this(kind, name, "", amount, text, List.of(stack), null);
     }
 }

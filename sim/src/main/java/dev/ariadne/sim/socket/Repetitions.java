@@ -1,72 +1,141 @@
 package dev.ariadne.sim.socket;
 
-import dev.ariadne.sim.hook.thread.ExecutorHooks;
-import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the second in which a process has repeated its requests most often. A process that works through a backlog sends many requests too, but those
- * differ from each other.
+ * Finds the requests that a process repeats without a pause, regardless of the threads that send them.
+ *
+ * <p>A <i>series</i> consists of equal exchanges within one second, each of which begins after the previous one has ended. Concurrent requests
+ * therefore belong to different series. Independent requests can follow each other closely too, for example if they wait for the same connection. Such
+ * a request has a reason of its own: a timer has just expired, or the process completes an operation, an incoming request, a task, a thread or a different
+ * exchange for it. A series counts only if it has far more attempts than reasons.
+ *
+ * <p>The hooks must be disabled while exchanges are added.
  */
 @Internal
 public final class Repetitions {
-    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** An interval with more different exchanges than this has useful work. */
-    private static final int DISTINCT_MAX = 32;
-
     /** A retry with a pause of 10 ms stays below this number. */
     public static final int STORM = 101;
 
-    private final long[] distinct = new long[DISTINCT_MAX];
-    private final int[] counts = new int[DISTINCT_MAX];
-    private final long[] executions = new long[DISTINCT_MAX];
-    private int distinctCount;
-    private long start;
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Independent requests have about one reason each. A higher value lets the unrelated work of a busy process hide a storm. */
+    private static final int ATTEMPTS_PER_REASON = 10;
+
+    /** Bounds the cost of a request. An exchange that recurs only after this many different ones is a part of useful work. */
+    private static final int KINDS_MAX = 32;
+
+    private static final int STORMS_MAX = 10;
+
+    /** The kinds of the latest exchanges, with the most recent kind last. */
+    private final List<Kind> kinds = new ArrayList<>();
+
+    private final Map<String, Storm> storms = new LinkedHashMap<>();
+    private long kindsSeen;
     private int peak;
-    private @Nullable List<StackTraceElement> stack;
 
-    /** @param exchange a hash of a request and its response */
-    void add(long exchange, long now) {
-        if (now - start >= INTERVAL_NANOS) {
-            start = now;
-            distinctCount = 0;
+    /**
+     * The longest series for one target.
+     *
+     * @param target the peer, and the method and the path of an HTTP request
+     * @param stack the stack of the request that has first reached {@link #STORM}
+     */
+    public record Storm(String target, int attempts, List<StackTraceElement> stack) {}
+
+    private record Kind(Exchange example, List<Series> series) {}
+
+    private final class Series {
+        private final Exchange.Moment start;
+        private final long kindsAtStart = kindsSeen;
+        private Exchange.Moment end;
+        private int attempts = 1;
+        private int pauses;
+        private long highestBacklog;
+
+        Series(Exchange first) {
+            start = first.start;
+            end = first.end();
+            highestBacklog = end.work().backlog();
         }
-        int index = 0;
-        while (index < distinctCount && distinct[index] != exchange) {
-            index++;
+
+        /** A request that follows the completion of some work belongs to the next piece of work. */
+        boolean canContinueWith(Exchange next) {
+            return end.nanos() <= next.start.nanos()
+                    && end.work().completions() == next.start.work().completions();
         }
-        if (index == distinctCount && index < DISTINCT_MAX) {
-            counts[index] = 0;
-            distinct[distinctCount++] = exchange;
+
+        void add(Exchange next) {
+            attempts++;
+            pauses += next.start.work().timers() > end.work().timers() ? 1 : 0;
+            end = next.end();
+            highestBacklog = Math.max(highestBacklog, end.work().backlog());
         }
-        if (distinctCount < DISTINCT_MAX && (counts[index] == 0 || !isNewScheduledExecution(index))) {
-            peak = Math.max(peak, ++counts[index]);
-        }
-        if (peak >= STORM && stack == null) {
-            stack = SimThread.simulate(() -> List.of(Stacks.ofCurrentThread()));
+
+        long reasons() {
+            long completions = end.work().completions() - start.work().completions();
+            long finishedTasks = highestBacklog - end.work().backlog();
+            return pauses + Math.max(completions, finishedTasks) + (kindsSeen - kindsAtStart);
         }
     }
 
-    /** After a delay, a task with a fixed rate makes up for its missed executions without a pause. Those are not retries. */
-    private boolean isNewScheduledExecution(int index) {
-        long previous = executions[index];
-        Thread thread = Thread.currentThread();
-        executions[index] = SimThread.simulate(() -> ExecutorHooks.scheduledExecutionsOf(thread));
-        return executions[index] >= 0 && executions[index] != previous;
+    void add(Exchange exchange, Supplier<String> peer) {
+        List<Series> open = kindOf(exchange).series;
+        open.removeIf(series -> exchange.start.nanos() - series.start.nanos() >= INTERVAL_NANOS);
+        Series series = open.stream()
+                .filter(each -> each.end.nanos() <= exchange.start.nanos())
+                .max(Comparator.comparingLong(each -> each.end.nanos()))
+                .orElse(null);
+        if (series == null || !series.canContinueWith(exchange)) {
+            open.remove(series);
+            series = new Series(exchange);
+            open.add(series);
+        } else {
+            series.add(exchange);
+        }
+        if (series.attempts > ATTEMPTS_PER_REASON * series.reasons()) {
+            peak = Math.max(peak, series.attempts);
+            if (series.attempts >= STORM) {
+                recordStorm((peer.get() + " " + exchange.route()).strip(), series.attempts);
+            }
+        }
     }
 
-    public int peak() {
-        return peak;
+    private Kind kindOf(Exchange exchange) {
+        for (int i = kinds.size() - 1; i >= 0; i--) {
+            if (exchange.repeats(kinds.get(i).example)) {
+                Kind known = kinds.remove(i);
+                kinds.add(known);
+                return known;
+            }
+        }
+        if (kinds.size() == KINDS_MAX) {
+            kinds.remove(0);
+        }
+        kindsSeen++;
+        Kind kind = new Kind(exchange, new ArrayList<>());
+        kinds.add(kind);
+        return kind;
     }
 
-    /** Returns the stack of the request that has first reached {@link #STORM}. */
-    public List<StackTraceElement> stack() {
-        return Optional.ofNullable(stack).orElse(List.of());
+    private void recordStorm(String target, int attempts) {
+        Storm known = storms.get(target);
+        if (known != null) {
+            storms.put(target, new Storm(target, Math.max(attempts, known.attempts), known.stack));
+        } else if (storms.size() < STORMS_MAX) {
+            storms.put(target, new Storm(target, attempts, List.of(Stacks.ofCurrentThread())));
+        }
+    }
+
+    /** Returns the storms of the process. Without a storm, the result has only the length of the longest series. */
+    public List<Storm> longest() {
+        return storms.isEmpty() ? List.of(new Storm("", peak, List.of())) : List.copyOf(storms.values());
     }
 }

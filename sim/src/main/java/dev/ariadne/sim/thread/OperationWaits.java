@@ -52,7 +52,11 @@ public final class OperationWaits {
     /** @param thrown null if the operation has succeeded */
     public void leave(@Nullable Throwable thrown) {
         OperationSpan ended = span;
-        if (--depth == 0 && ended != null && !thread.isKilled()) {
+        if (--depth > 0) {
+            return;
+        }
+        thread.threads.work.completed();
+        if (ended != null && !thread.isKilled()) {
             ended.end = thread.threads.host.worldNow();
             if (thrown != null) {
                 SimThread.simulate(() -> ended.failed(thrown, PathRecorder.describe(thrown)));

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
@@ -298,17 +299,21 @@ public final class Aftermath implements LoadCheck {
             raise(
                     GenericCheck.RETRY_STORM,
                     usage,
-                    ", but at most " + usualAmount(usage) + " without faults. Pause between the attempts.");
+                    ", but at most " + usualAmount(usage) + " without faults. Pause between the attempts."
+                            + "\nIts target was " + usage.target() + ".");
         }
     }
 
     private void raise(GenericCheck check, Usage usage, String comparison) {
         Alarm alarm =
                 new Alarm(usage.text() + comparison, usage.stack().toArray(StackTraceElement[]::new), usage.cause());
-        harness.alarms()
-                .report(new Observation.OfCheck(
-                        check,
-                        usage.cause() == null ? alarm.identifiedBy(usage.kind() + " " + usage.name()) : alarm,
-                        Observation.Certainty.INDEPENDENT));
+        if (usage.cause() == null) {
+            alarm = alarm.identifiedBy(usage.kind() + " " + usage.name());
+        }
+        if (usage.kind() == Usage.Kind.RETRIES) {
+            alarm = Evidence.of(Evidence.Kind.REQUEST, usage.name() + " to " + Resources.withoutNumbers(usage.target()))
+                    .attachTo(alarm);
+        }
+        harness.alarms().report(new Observation.OfCheck(check, alarm, Observation.Certainty.INDEPENDENT));
     }
 }

@@ -17,6 +17,7 @@ final class ThreadRules {
         scopes(rules);
         groups(rules);
         failures(rules);
+        tasks(rules);
         processors(rules);
         executors(rules);
     }
@@ -162,6 +163,28 @@ final class ThreadRules {
                         future + ".uni" + stage + result + "Ljava/util/function/" + action + ";L" + future + "$Uni"
                                 + stage + ";)Z",
                         "FailureHooks.reported"));
+    }
+
+    /** Adds the rules that count the tasks of the JDK's pools and schedulers. */
+    private static void tasks(Rules rules) {
+        String pool = "java/util/concurrent/ThreadPoolExecutor.";
+        rules.enter(pool + "execute(Ljava/lang/Runnable;)V", "TaskHooks.executes");
+        rules.enter(pool + "getTask()Ljava/lang/Runnable;", "TaskHooks.awaitsTask");
+
+        String scheduler = "java/util/concurrent/ScheduledThreadPoolExecutor.";
+        rules.enter(scheduler + "triggerTime(JLjava/util/concurrent/TimeUnit;)J", "TaskHooks.delays");
+        rules.enter(
+                scheduler + "reExecutePeriodic(Ljava/util/concurrent/RunnableScheduledFuture;)V", "TaskHooks.repeats");
+
+        rules.enter("java/util/Timer.schedule(Ljava/util/TimerTask;J)V", "TaskHooks.delaysOnTimer");
+        rules.enter("java/util/TaskQueue.rescheduleMin(J)V", "TaskHooks.repeatsOnTimer");
+
+        String delayed = "java/util/concurrent/DelayScheduler$ScheduledForkJoinTask.";
+        rules.enter(
+                delayed
+                        + "<init>(JJZLjava/lang/Runnable;Ljava/util/concurrent/Callable;Ljava/util/concurrent/ForkJoinPool;)V",
+                "TaskHooks.delaysOnForkJoinPool");
+        rules.returns(delayed + "postExec()Z", "TaskHooks.ranOnForkJoinPool");
     }
 
     /**

@@ -29,6 +29,7 @@ public final class ExecutorHooks {
     private ExecutorHooks() {}
 
     public static void schedules(ScheduledThreadPoolExecutor executor, RunnableScheduledFuture<?> task) {
+        TaskHooks.changeBacklog(1);
         Listener listener = listenerFor(task);
         if (listener != null) {
             listener.scheduled(typeOf(task));
@@ -74,14 +75,6 @@ public final class ExecutorHooks {
     public static @Nullable Object poolOf(Thread thread) {
         Object worker = workerOf(thread);
         return worker == null ? null : Privileged.field(worker, worker.getClass(), "this$0");
-    }
-
-    /** Returns how many executions of tasks a worker of a scheduled executor has completed, or -1 for any other thread. */
-    public static long scheduledExecutionsOf(Thread thread) {
-        Object worker = workerOf(thread);
-        return worker != null && poolOf(thread) instanceof ScheduledThreadPoolExecutor
-                ? Guest.UNSAFE.getLong(worker, Guest.UNSAFE.objectFieldOffset(worker.getClass(), "completedTasks"))
-                : -1;
     }
 
     private static @Nullable Object workerOf(Thread thread) {
