@@ -109,6 +109,9 @@ public enum Knob {
             TRUE,
             FALSE,
             "A run that would report `GROWTH` first [waits for the resources to expire](checks.md#resources-that-expire)."),
+    BRIEF_LOAD(
+            "workload.brief",
+            "A workload that checks its effects has only this number of turns during the faults, and its recovery is not checked. See [brief plans](reports.md#brief-plans)."),
     POWER_LOSS_FIRST(
             "workload.power-loss-first",
             ODD_SEEDS,

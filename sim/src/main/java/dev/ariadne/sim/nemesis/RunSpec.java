@@ -201,6 +201,7 @@ public record RunSpec(Plan given, Branch branch) {
                 given.knobs(),
                 name -> Knob.SAVED_LINES.matches(name)
                         || Knob.KNOWN_FINDING.matches(name)
+                        || Knob.BRIEF_LOAD.matches(name)
                         || (isOfCostlySweep(name) && load() != Load.LIGHT_IF_COSTLY)
                         || (isDense() && (Knob.DENSE_RUN.matches(name) || Knob.RANDOM_ROUNDS.matches(name)))));
         if (searchesDataRaces()) {
@@ -275,6 +276,16 @@ public record RunSpec(Plan given, Branch branch) {
         return with(Knob.EXTENDED_WINDOW, Integer.toString(number));
     }
 
+    /** Returns this run with a checked load that has only the given number of turns. */
+    public RunSpec withBriefLoad(int turns) {
+        return with(Knob.BRIEF_LOAD, Integer.toString(turns));
+    }
+
+    /** Reverses {@link #withBriefLoad} in a plan. */
+    public static Plan withWholeLoad(Plan plan) {
+        return plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !Knob.BRIEF_LOAD.matches(name)));
+    }
+
     // The kind of a run
 
     public long seed() {
@@ -347,13 +358,18 @@ public record RunSpec(Plan given, Branch branch) {
 
     /** Returns the value of {@link #withRandomRounds}, if the run has one. */
     public OptionalInt randomRounds() {
-        String rounds = given.knob(Knob.RANDOM_ROUNDS);
-        checkArgument(
-                rounds.matches("\\d{0,9}"),
-                "The knob %s must be a number, but is '%s'.",
-                Knob.RANDOM_ROUNDS.label,
-                rounds);
-        return rounds.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(rounds));
+        return numberOf(Knob.RANDOM_ROUNDS);
+    }
+
+    /** Returns the value of {@link #withBriefLoad}, if the run has one. */
+    public OptionalInt briefTurns() {
+        return numberOf(Knob.BRIEF_LOAD);
+    }
+
+    private OptionalInt numberOf(Knob knob) {
+        String value = given.knob(knob);
+        checkArgument(value.matches("\\d{0,9}"), "The knob %s must be a number, but is '%s'.", knob.label, value);
+        return value.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
     }
 
     /** Returns whether the requests for one entity race. */

@@ -10,6 +10,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.shrink.RunBudget;
+import dev.ariadne.sim.engine.shrink.Shrunk;
 import dev.ariadne.sim.engine.shrink.Variants;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,10 +42,10 @@ final class BatchReports {
     }
 
     /** Receives each run that fails the test, in order. A cheap test without a deadline needs no first report, because its complete report follows soon. */
-    void add(RunResult run, Finding finding, Set<FindingId> others, boolean isCostly) {
+    void add(RunResult run, Finding finding, Set<FindingId> others) {
         similar.computeIfAbsent(finding.id, any -> new SimilarFailures()).add(run);
-        if (finding.runs() == 1 && suitsFirstReport(run) && (isCostly || SearchTime.isLimited(options))) {
-            RunBudget budget = RunBudget.of(isCostly ? shrinkBudget : 0, deadline.share(SHRINKING_PERCENT));
+        if (finding.runs() == 1 && suitsFirstReport(run) && (run.isCostly() || SearchTime.isLimited(options))) {
+            RunBudget budget = RunBudget.of(shrinkBudget, deadline.share(SHRINKING_PERCENT));
             Variants variants = new Variants(runner, budget).avoiding(others);
             Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).ofFirstReport();
             first.put(run, new FirstReport(variants, diagnoser, run.asEnded(), deadline));
@@ -69,7 +70,11 @@ final class BatchReports {
                 .inBatch(others, deadline)
                 .until(end);
         FirstReport begun = first.get(failed);
-        Optional<TracedRun> traced = begun != null && (failed.isCostly() || shrinkBudget == 0 || end.hasPassed())
+        Optional<TracedRun> traced = begun != null
+                        && (failed.isCostly()
+                                || begun.shrunk().source() == Shrunk.Source.BRIEF
+                                || shrinkBudget == 0
+                                || end.hasPassed())
                 ? begun.finish()
                 : Optional.empty();
         if (begun == null || traced.isEmpty()) {

@@ -2,10 +2,10 @@ package dev.ariadne.sim.engine.batch;
 
 import com.google.common.base.Ascii;
 import dev.ariadne.sim.check.Severity;
-import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
@@ -24,9 +24,9 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -95,7 +95,8 @@ final class BatchSearch {
         if (!selection.seeds().isEmpty() && !options.time().isZero()) {
             Deadline pause = time.deadline.share(PERCENT_BEFORE_REPETITION);
             progress.warmUp(() -> warmUp(search.peek().orElseThrow()));
-            search.startingWhile(() -> !isStopped && (!hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent()))))
+            search.startingWhile(() -> !isStopped
+                            && (!hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent()))))
                     .run(options.threads(), sources::newTrace);
             repeatFirstRun();
             search.startingWhile(() -> (!time.isUp() || (lacksFaults && sources.sweep.lacksTrials())) && !isStopped)
@@ -199,14 +200,15 @@ final class BatchSearch {
             progress.clear();
             onFailure.accept(run, failure);
             announceFurtherFailures();
-            reports.add(run, failure, results.findings.otherThan(failure), run.isCostly());
+            reports.add(run, failure, results.findings.otherThan(failure));
         }
         isStopped = stop.isMet(sources.sweep.isExploring());
         if (!stop.endsWithFailure() && !isAdditional && !isStopped) {
             progress.expectAtLeast(sources.plannedCrashes());
             progress.done(results.statistics().failures());
-        } else if (stop.endsWithFailure() && options.shrinkBudget(true) > 0 && !run.isCostly()) {
-            time.reserveForReports();
+        }
+        if (options.shrinkBudget(true) > 0) {
+            time.runEnded(results.findings.inOrderOfRuns(Severity.FAILURE).size());
         }
         lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
     }
@@ -214,7 +216,8 @@ final class BatchSearch {
     private void announceFurtherFailures() {
         for (Finding finding : results.findings.inOrderOfRuns(Severity.FAILURE)) {
             if (finding.lacksOwnRun() && !options.isCommandLine() && announced.add(finding.id)) {
-                System.out.println("  The same run also shows: " + Ascii.truncate(finding.first.summary(), NOTICE_WIDTH, "..."));
+                System.out.println(
+                        "  The same run also shows: " + Ascii.truncate(finding.first.summary(), NOTICE_WIDTH, "..."));
             }
         }
     }

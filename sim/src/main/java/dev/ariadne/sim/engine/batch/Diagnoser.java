@@ -20,6 +20,7 @@ import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.FaultSelection;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.engine.shrink.BriefPlans;
 import dev.ariadne.sim.engine.shrink.FaultShrinking;
 import dev.ariadne.sim.engine.shrink.RaceReversal;
 import dev.ariadne.sim.engine.shrink.RunBudget;
@@ -127,7 +128,18 @@ public final class Diagnoser {
 
     /** Like {@link #ofBatch(RunResult)}, and lists the runs that fail in the same place but may show another bug. */
     Diagnosis ofBatch(RunResult inBatch, SimilarFailures similar) {
-        return runner.withPurpose(PURPOSE, () -> repeatAndDiagnose(inBatch, similar));
+        return runner.withPurpose(
+                PURPOSE,
+                () -> diagnoseBriefPlan(inBatch, stemOf(inBatch), similar)
+                        .orElseGet(() -> repeatAndDiagnose(inBatch, similar)));
+    }
+
+    /** The whole run needs no repetition, because the report's command replays the brief plan, and the traced run repeats that plan. */
+    private Optional<Diagnosis> diagnoseBriefPlan(RunResult whole, String stem, SimilarFailures similar) {
+        Variants variants = newVariants();
+        return BriefPlans.shrink(forShrinking(variants, FAULTS_PERCENT), whole)
+                .map(shrunk -> Examined.of(shrunk, withPlan(stem), trace(shrunk, stem), Optional.empty(), variants))
+                .map(examined -> withSimilar(finish(whole, examined, stem, variants), whole, similar, variants));
     }
 
     private Diagnosis repeatAndDiagnose(RunResult inBatch, SimilarFailures similar) {
@@ -219,7 +231,10 @@ public final class Diagnoser {
      * @param command the command that replays the run
      */
     Diagnosis ofReplay(TracedRun replayed, String stem, ReplayLine command) {
-        return runner.withPurpose(PURPOSE, () -> diagnose(replayed.result(), replayed, stem, command, newVariants()));
+        return runner.withPurpose(
+                PURPOSE,
+                () -> diagnoseBriefPlan(replayed.result(), stem, new SimilarFailures())
+                        .orElseGet(() -> diagnose(replayed.result(), replayed, stem, command, newVariants())));
     }
 
     /** Describes a failed run as it is, without further runs or files. */
@@ -310,6 +325,7 @@ public final class Diagnoser {
         boolean isSmaller = !shrunk.run().equals(whole);
         if (!runner.plans().support(SimOption.FAULTS)
                 || shrunk.source() == Shrunk.Source.SWEEP
+                || shrunk.source() == Shrunk.Source.BRIEF
                 || (isSmaller && whole.given() != null)) {
             return withPlan(stem);
         }
@@ -389,6 +405,7 @@ public final class Diagnoser {
             RaceList.stacksOfFailure(shown.asEnded()).or(examined::lastEvents).ifPresent(evidence::add);
             adviceOnOutages(shown.asEnded().sim()).ifPresent(remarks::add);
             PlanSections.ofDenseRun(shown.asEnded()).ifPresent(remarks::add);
+            PlanSections.ofBriefRun(shown.plan()).ifPresent(remarks::add);
             if (inevitabilityRuns > 0 && !isFirstReport && !deadline.hasPassed()) {
                 remarks.add(Section.remark(plotInevitability(traced).lines()));
             }

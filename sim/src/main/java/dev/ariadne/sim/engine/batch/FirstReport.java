@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Deadline;
+import dev.ariadne.sim.engine.shrink.BriefPlans;
 import dev.ariadne.sim.engine.shrink.PlanShrinker;
 import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.engine.shrink.Shrunk;
@@ -100,8 +101,16 @@ final class FirstReport {
         traced = run.isSameRun(again.result()) ? again : traced;
     }
 
-    /** Writes the files and finds the minimal faults. The likeliest faults precede the whole run, because their runs are much shorter. */
+    /**
+     * Writes the files, and finds the minimal faults of a costly run. A brief plan and the likeliest faults precede the whole run, because their runs
+     * are much shorter.
+     */
     private Optional<TracedRun> writeAndShrink() {
+        shrunk = BriefPlans.shrink(variants, whole).orElse(shrunk);
+        if (shrunk.source() == Shrunk.Source.BRIEF || !whole.isCostly()) {
+            write();
+            return traced();
+        }
         RunBudget budget = variants.budget;
         Suspects suspects = new Suspects(whole, plan -> !budget.isOver() && tried.add(plan) && fails(plan, budget));
         suspects.tryLikeliest();

@@ -129,8 +129,14 @@ final class FixVerification {
         } else if (!named.equals(given)) {
             requirePass(run(named), "the smallest plan passes, but the whole plan fails");
         }
-        List<TimedFault> missed = SavedPlans.missedLines(given, sim);
-        plan = SavedPlans.withAbsoluteTimes(given, sim);
+        // A brief load would end before the repeated faults, and its recovery is not checked.
+        Plan whole = RunSpec.withWholeLoad(given);
+        if (!whole.equals(given)) {
+            replay = run(whole);
+            sim = requirePass(replay, "the brief plan passes, but fails with the whole workload");
+        }
+        List<TimedFault> missed = SavedPlans.missedLines(whole, sim);
+        plan = SavedPlans.withAbsoluteTimes(whole, sim);
         passed.add(
                 missed.isEmpty()
                         ? "the plan"
@@ -149,9 +155,11 @@ final class FixVerification {
         tryNewSeeds();
         trySearch();
         if (!batch.outcome().omissions.isEmpty()) {
-            requireTime();
             throw unverified(
-                    "the search has not run " + batch.outcome().omissions.get(0));
+                    batch.time.isUp()
+                            ? OUT_OF_TIME
+                            : "the search has not run "
+                                    + batch.outcome().omissions.get(0));
         }
         passed.add("the test's usual search, whose summary is above");
         requireNoRace();

@@ -87,6 +87,14 @@ record PlanSections(
                 : title + " (" + left + " of " + all + "; " + limit + "):";
     }
 
+    /** Returns the remark for the report of a brief plan. */
+    static Optional<Section> ofBriefRun(Plan plan) {
+        return RunSpec.replaying(plan).briefTurns().stream()
+                .mapToObj(turns -> Section.remark("This run is shortened: its workload has only "
+                        + Quantities.count(turns, "turn") + " during the faults."))
+                .findFirst();
+    }
+
     /** Returns the remark for the report of a dense run. */
     static Optional<Section> ofDenseRun(Ended failed) {
         Sim sim = failed.sim();

@@ -36,6 +36,9 @@ public final class FaultShrinking {
     /** Continues with a costly run that is partly shrunk. Faults at steps need no anchors, so their long original run is not repeated. */
     public static Shrunk resume(Variants variants, Ended whole, Shrunk first) {
         Shrunk shrunk = first.isMinimal() ? first : PlanShrinker.shrink(variants, first.run(), 1);
+        if (first.source() == Shrunk.Source.BRIEF) {
+            return shrunk.from(Shrunk.Source.BRIEF);
+        }
         return withFewerVariations(
                 variants,
                 whole.plan().faults().stream().anyMatch(line -> FaultVariants.waitsForStep(line.fault()))

@@ -20,7 +20,9 @@ public record Shrunk(Ended run, boolean isMinimal, Map<Plan, SeedFailure> otherF
         /** They are faults of the original run, but cause the failure only if they hit other code. */
         SHIFTED,
         /** The sweep has found them, so only a plan file can replay them. */
-        SWEEP
+        SWEEP,
+        /** They are faults of the original run in a {@linkplain BriefPlans brief plan}, so only a plan file can replay them. */
+        BRIEF
     }
 
     Shrunk(Ended run, boolean isMinimal, Map<Plan, SeedFailure> otherFailures) {
@@ -37,6 +39,6 @@ public record Shrunk(Ended run, boolean isMinimal, Map<Plan, SeedFailure> otherF
 
     /** Returns whether the original run may have another bug than this run. */
     public boolean mayBeOtherBug() {
-        return source != Source.ORIGINAL;
+        return source == Source.SHIFTED || source == Source.SWEEP;
     }
 }

@@ -12,6 +12,7 @@ import dev.ariadne.sim.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -55,6 +56,9 @@ public interface Harness {
 
     /** Returns whether the run's plan requests a {@link LightLoad}. */
     boolean requestsLightLoad();
+
+    /** Returns the number of turns of a checked load, if the run's plan limits them. */
+    OptionalInt briefTurns();
 
     /** Returns whether this run makes a choice, and saves the result in its plan. */
     boolean chooses(Knob knob);

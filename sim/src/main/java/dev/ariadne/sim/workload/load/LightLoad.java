@@ -45,6 +45,11 @@ final class LightLoad implements Pace {
                 && load.harness().faultsAreActive();
     }
 
+    /** Returns the time between two turns of one thread. */
+    long period() {
+        return pairs * turn;
+    }
+
     @Override
     public int operationsPerTurn() {
         return 1;
@@ -56,7 +61,7 @@ final class LightLoad implements Pace {
             SimThread.simulate(() -> postponeRetry(worker));
         }
         int pair = SimThread.simulate(() -> load.workers.indexOf(worker)) / 2;
-        long period = pairs * turn;
+        long period = period();
         long atLeast = load.intervalOf(worker) - load.settings().interval().toNanos();
         do {
             load.await(atLeast + period - Math.floorMod(load.now() + atLeast - load.startedAt - pair * turn, period));

@@ -231,6 +231,19 @@ public final class Load {
         notifyChecks(LoadCheck::loadStarted);
     }
 
+    /** Limits the turns that a load has during the faults. The load must have just started. */
+    public void limitTurns(int turns) {
+        pace = new Pace.Brief(this, pace, turns);
+    }
+
+    public Turns turns() {
+        return new Turns(
+                startedAt,
+                usualPace instanceof LightLoad light
+                        ? light.period()
+                        : settings.interval().toNanos());
+    }
+
     public boolean isLight() {
         return usualPace instanceof LightLoad;
     }

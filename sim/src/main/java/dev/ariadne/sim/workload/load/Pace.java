@@ -1,7 +1,9 @@
 package dev.ariadne.sim.workload.load;
 
+import dev.ariadne.sim.thread.SimThread;
+
 /** Decides when a thread of a load starts its next operations. */
-sealed interface Pace permits Pace.Steady, LightLoad, DenseRounds {
+sealed interface Pace permits Pace.Steady, Pace.Brief, LightLoad, DenseRounds {
     int operationsPerTurn();
 
     /** Blocks the current thread, which has ended a turn, until its next turn. */
@@ -9,6 +11,24 @@ sealed interface Pace permits Pace.Steady, LightLoad, DenseRounds {
 
     /** Must be called when the threads have been replaced, because their process has restarted. */
     default void threadsReplaced() {}
+
+    /** After its last turn, a thread only completes its retries. It then waits until the faults have ended and the load is resumed. */
+    record Brief(Load load, Pace usual, int turns) implements Pace {
+        @Override
+        public int operationsPerTurn() {
+            return usual.operationsPerTurn();
+        }
+
+        @Override
+        public void awaitTurn(Load.Worker worker) {
+            usual.awaitTurn(worker);
+            if (worker.retriedId == null
+                    && SimThread.simulate(() -> load.turns().before(load.now()) >= turns
+                            && load.harness().faultsAreActive())) {
+                load.await(Long.MAX_VALUE);
+            }
+        }
+    }
 
     /** All threads begin together at a fixed interval, because a race needs operations that overlap. */
     record Steady(Load load) implements Pace {
