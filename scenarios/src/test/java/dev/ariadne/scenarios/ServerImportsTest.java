@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the fallback of each server stays separate. {@link ArchitectureTest} cannot, because the servers are not on its class path. */
+/** Checks the imports of the servers and the integrations. {@link ArchitectureTest} cannot, because they are not on its class path. */
 class ServerImportsTest {
     @ParameterizedTest
     @CsvSource({"postgres, Postgres.java", "redis, Redis.java"})
@@ -24,6 +26,22 @@ class ServerImportsTest {
         assertThat(importers(root.resolve("common"), "lockstep|" + server + "\\.(?!common)"))
                 .isEmpty();
         assertThat(importers(root.resolve("fallback"), server + "\\.[A-Z]")).isEmpty();
+    }
+
+    /** Guava is on the class path of their builds and tests, but these modules contain no copy of it, and their users do not inherit it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"linux", "servers", "integrations"})
+    void main_code_does_not_use_guava(String folder) throws IOException {
+        try (Stream<Path> files = Files.find(
+                Path.of("../sim", folder),
+                Integer.MAX_VALUE,
+                (file, attributes) -> file.toString().matches(".*\\Wsrc\\Wmain\\W.*\\.java"))) {
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(Files.readAllLines(file))
+                            .filteredOn(line -> line.contains("com.google.common."))
+                            .isEmpty());
+        }
     }
 
     /** Returns the files of one package that import a matching part of the simulator. */

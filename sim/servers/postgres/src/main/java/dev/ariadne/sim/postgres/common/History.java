@@ -1,6 +1,5 @@
 package dev.ariadne.sim.postgres.common;
 
-import com.google.common.base.Suppliers;
 import dev.ariadne.sim.engine.cause.CallSites;
 import dev.ariadne.sim.engine.cause.CallSites.Call;
 import dev.ariadne.sim.engine.cause.CommitLog;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The transactions of a traced run, for the analyses of a failure. */
 public final class History implements CommitLog {
@@ -112,10 +112,21 @@ public final class History implements CommitLog {
             Activity send = sends.get(statement);
             return new Call(statement.sql, send == null ? Origin.NONE : send.origin());
         };
-        Supplier<CallSites> sites = Suppliers.memoize(() -> new CallSites(committed.stream()
-                .flatMap(next -> next.statements.stream())
-                .map(callOf)
-                .toList()));
+        // Only a report that describes a statement needs the call sites, so they are indexed on the first use.
+        Supplier<CallSites> sites = new Supplier<>() {
+            private @Nullable CallSites indexed;
+
+            @Override
+            public CallSites get() {
+                if (indexed == null) {
+                    indexed = new CallSites(committed.stream()
+                            .flatMap(next -> next.statements.stream())
+                            .map(callOf)
+                            .toList());
+                }
+                return indexed;
+            }
+        };
 
         List<Transaction> transactions = new ArrayList<>();
         for (Ended next : committed) {
