@@ -72,6 +72,18 @@ class ScriptSyntaxTest {
     }
 
     @Test
+    void illegal_characters_of_a_location_are_encoded() {
+        URI base = URI.create("http://a/b");
+        assertThat(List.of("/c|d?e=f|g#h#i", "?q={a b}", "/50%/a%20b", "http://[::1]/a[0]?b[]=1"))
+                .map(reference -> Redirects.resolve(base, reference).toString())
+                .containsExactly(
+                        "http://a/c%7Cd?e=f%7Cg#h%23i",
+                        "http://a/b?q=%7Ba%20b%7D",
+                        "http://a/50%25/a%20b",
+                        "http://[::1]/a%5B0%5D?b[]=1");
+    }
+
+    @Test
     void uuid_has_version_4_and_depends_on_the_id() {
         UUID uuid = UUID.fromString(OperationIds.uuidOf("user-1"));
         assertThat(List.of(uuid.version(), uuid.variant())).containsExactly(4, 2);
