@@ -1,6 +1,5 @@
 package dev.ariadne.checker.history;
 
-import com.google.common.collect.ImmutableSetMultimap;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -287,7 +287,7 @@ public final class JepsenReader {
                 Set.of(),
                 (function, member) ->
                         OperationRecords.READS.contains(function) && OutcomeSignal.isEffectFlag(member.name()),
-                ImmutableSetMultimap.of());
+                new TreeMap<>());
         RecordedResponse response = new RecordedResponse(source, event, operation.function(), facts);
         String denial = response.denialOfSuccess(answer);
         if (denial == null) {

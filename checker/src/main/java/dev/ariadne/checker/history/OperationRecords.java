@@ -1,6 +1,5 @@
 package dev.ariadne.checker.history;
 
-import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
@@ -8,6 +7,7 @@ import dev.ariadne.checker.history.RecordedResponse.FileFacts;
 import dev.ariadne.checker.history.RecordedResponse.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -103,7 +104,9 @@ final class OperationRecords {
             responses = responses(records, facts.withHarmless(harmless));
         }
         UnknownMembers.mark(responses);
-        responses.forEach(response -> facts.signals().putAll(response.function(), response.signals()));
+        responses.forEach(response -> facts.signals()
+                .computeIfAbsent(response.function(), any -> EnumSet.noneOf(OutcomeSignal.class))
+                .addAll(response.signals()));
         List<RawEvent> events = new ArrayList<>();
         for (int i = 0; i < records.size(); i++) {
             add(records.get(i), responses.get(i), events);
@@ -154,7 +157,7 @@ final class OperationRecords {
                 readsReturnNoMaps,
                 notOutputs(reads, written),
                 (function, member) -> false,
-                HashMultimap.create());
+                new TreeMap<>());
     }
 
     /** Returns the ambiguous names that never hold the value of a read, if the reads have their values in {@code value}. */

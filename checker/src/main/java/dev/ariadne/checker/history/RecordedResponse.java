@@ -52,7 +52,7 @@ final class RecordedResponse {
             boolean readsReturnNoMaps,
             Set<String> notOutputs,
             BiPredicate<String, Member> isHarmless,
-            SetMultimap<String, OutcomeSignal> signals) {
+            Map<String, Set<OutcomeSignal>> signals) {
         FileFacts withHarmless(SetMultimap<String, Member> members) {
             return new FileFacts(written, statuses, readsReturnNoMaps, notOutputs, members::containsEntry, signals);
         }
@@ -478,7 +478,7 @@ final class RecordedResponse {
     }
 
     private boolean occurs(String someFunction, OutcomeSignal signal) {
-        return file.signals.containsEntry(someFunction, signal);
+        return file.signals.getOrDefault(someFunction, Set.of()).contains(signal);
     }
 
     /** Rejects the event of a read that has its result in an output, because it would count as a read of nil. */

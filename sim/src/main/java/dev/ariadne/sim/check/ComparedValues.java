@@ -2,8 +2,8 @@ package dev.ariadne.sim.check;
 
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.check.Evidence.Kind;
-import dev.ariadne.sim.hook.AssertionHooks;
 import dev.ariadne.sim.hook.Attachments;
+import dev.ariadne.sim.hook.thread.AssertionHooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

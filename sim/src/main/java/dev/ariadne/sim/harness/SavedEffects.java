@@ -12,6 +12,5 @@ public interface SavedEffects {
     /** Returns nothing if the test or any of its inputs has changed, because old effects could pass a wrong fix. */
     Optional<Learned> read(String name);
 
-    /** @param startMillis the real time at which the learning run began */
-    void write(String name, Learned learned, Set<RealInput> inputs, long startMillis);
+    void write(String name, Learned learned, Set<RealInput> inputs);
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.text;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,10 +31,12 @@ public final class SqlText {
     private static final Pattern TOKEN = Pattern.compile(
             "(?s)(?<comment>--\\s[^\\n]*+|/\\*.*?\\*/)|'(?:[^']++|'')*+'|\"[^\"]*+\"|`[^`]*+`|[\\p{L}\\w$]++|\\S");
 
-    private static final Set<String> AFTER_LIST = Set.of("from", "where", "returning", "union", "on", ";");
-    private static final Set<String> AFTER_TABLES =
-            Set.of("where", "set", "group", "order", "limit", "offset", "fetch", "for", "union", "when", ";");
-    private static final Set<String> JOINS = Set.of("join", "left", "right", "inner", "full", "cross");
+    private static final ImmutableSet<String> AFTER_LIST =
+            ImmutableSet.of("from", "where", "returning", "union", "on", ";");
+    private static final ImmutableSet<String> AFTER_TABLES =
+            ImmutableSet.of("where", "set", "group", "order", "limit", "offset", "fetch", "for", "union", "when", ";");
+    private static final ImmutableSet<String> JOINS =
+            ImmutableSet.of("join", "left", "right", "inner", "full", "cross");
 
     private static final class Token {
         final String word;
@@ -123,7 +126,7 @@ public final class SqlText {
         if (is(index, "select") || is(index, "returning")) {
             omitIfLong(index + (is(index + 1, "distinct") ? 2 : 1), endOf(index, AFTER_LIST));
         } else if (is(index, "into")) {
-            int open = endOf(index, Set.of("(", "values", "select", "set", "using", "from", ";"));
+            int open = endOf(index, ImmutableSet.of("(", "values", "select", "set", "using", "from", ";"));
             if (is(open, "(") && !is(open + 1, "select")) {
                 omitIfLong(open + 1, closing(open));
             }
@@ -142,7 +145,7 @@ public final class SqlText {
     private void omitJoinCondition(int index) {
         if (is(index, "join")) {
             int end = Math.min(endOf(index, AFTER_TABLES), endOf(index, JOINS));
-            int on = endOf(index, Set.of("on"));
+            int on = endOf(index, ImmutableSet.of("on"));
             omit(on + 1, end);
         }
     }
@@ -183,7 +186,7 @@ public final class SqlText {
 
     private void omitLaterJoins(int index) {
         if (is(index, "join")) {
-            omit(endOf(index, Set.of("on")) + 1, endOf(index, AFTER_TABLES));
+            omit(endOf(index, ImmutableSet.of("on")) + 1, endOf(index, AFTER_TABLES));
         }
     }
 
@@ -206,7 +209,7 @@ public final class SqlText {
     }
 
     private int closing(int open) {
-        return endOf(open, Set.of(")"));
+        return endOf(open, ImmutableSet.of(")"));
     }
 
     private boolean is(int index, String word) {

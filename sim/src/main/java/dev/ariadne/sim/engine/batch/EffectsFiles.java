@@ -40,6 +40,7 @@ final class EffectsFiles implements SavedEffects {
 
     private final Runner runner;
     private final Options options;
+    private final long startMillis = System.currentTimeMillis();
 
     EffectsFiles(Runner runner, Options options) {
         this.runner = runner;
@@ -65,7 +66,7 @@ final class EffectsFiles implements SavedEffects {
     }
 
     @Override
-    public void write(String name, Learned learned, Set<RealInput> ofRun, long startMillis) {
+    public void write(String name, Learned learned, Set<RealInput> ofRun) {
         try {
             List<RealInput> inputs = Stream.concat(
                             ofRun.stream(),
@@ -118,7 +119,7 @@ final class EffectsFiles implements SavedEffects {
         return key.hash().toString();
     }
 
-    /** If a build replaces a program during the learning run, the effects belong to neither version. */
+    /** If a build replaces a program while the test runs, the effects may belong to neither version. */
     private static boolean hasChangedSince(List<RealInput> inputs, long millis) throws IOException {
         for (RealInput input : inputs) {
             boolean hasContents = input.extent() == Extent.TREE || !Files.isDirectory(input.path());

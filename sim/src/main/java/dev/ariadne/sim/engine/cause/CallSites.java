@@ -88,7 +88,7 @@ public final class CallSites {
                         && stack.subList(0, innermost.size()).equals(innermost))
                 .map(statements::get)
                 .toList();
-        Set<String> common = new LinkedHashSet<>(byCaller.isEmpty() ? Set.of() : byCaller.get(0));
+        Set<String> common = new LinkedHashSet<>(byCaller.isEmpty() ? List.of() : byCaller.get(0));
         byCaller.forEach(common::retainAll);
         return byCaller.size() > 1 && common.isEmpty();
     }

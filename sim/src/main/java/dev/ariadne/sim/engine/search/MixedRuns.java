@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  * Plans the runs that mix many kinds of faults at frequent steps. A large sweep would otherwise need many runs before it has tried each kind once. The
  * effect of a fault at a frequent step also depends on the request in flight, so the same fault is worth repeating. A mixed run completes no trial,
  * because its faults can hide each other's damage. {@code .ci/measure/search-speed} measures the effect of the constants.
+ *
+ * <p>The planted bug {@code short-write-counted-as-whole} needs these runs. Without them, the search misses it in more than twice the CPU time.
  */
 final class MixedRuns {
     /** A step with fewer passes would rarely be reached near the planned time. */

@@ -30,8 +30,7 @@ final class Redirects {
     /** Splits a reference into its origin, its path, its query, a number sign and its fragment. Each part may be empty. */
     private static final Pattern PARTS = Pattern.compile("(?s)((?:\\w+:)?//[^/?#]*|)([^?#]*)([^#]*)(#?)(.*)");
 
-    private static final Pattern ILLEGAL =
-            Pattern.compile("[\\x00-\\x20\\x7f\"#<>\\\\^`{|}]|%(?!\\p{XDigit}{2})");
+    private static final Pattern ILLEGAL = Pattern.compile("[\\x00-\\x20\\x7f\"#<>\\\\^`{|}]|%(?!\\p{XDigit}{2})");
 
     private Redirects() {}
 
@@ -57,7 +56,9 @@ final class Redirects {
 
     private static String encode(String part) {
         return ILLEGAL.matcher(part)
-                .replaceAll(found -> "%" + HexFormat.of().withUpperCase().toHexDigits((byte) found.group().charAt(0)));
+                .replaceAll(found -> "%"
+                        + HexFormat.of().withUpperCase().toHexDigits((byte)
+                                found.group().charAt(0)));
     }
 
     /** A server builds its locations from the {@code Host} header, whose name need not exist. Such a target is on the server that has responded. */

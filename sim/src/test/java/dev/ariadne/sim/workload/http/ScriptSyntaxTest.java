@@ -78,9 +78,7 @@ class ScriptSyntaxTest {
                 .map(reference -> Redirects.resolve(base, reference).toString())
                 .containsExactly(
                         "http://a/c%7Cd?e=f%7Cg#h%23i",
-                        "http://a/b?q=%7Ba%20b%7D",
-                        "http://a/50%25/a%20b",
-                        "http://[::1]/a%5B0%5D?b[]=1");
+                        "http://a/b?q=%7Ba%20b%7D", "http://a/50%25/a%20b", "http://[::1]/a%5B0%5D?b[]=1");
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Makes AssertJ pass its message factories and its errors to {@link dev.ariadne.sim.hook.AssertionHooks}. */
+/** Makes AssertJ pass its message factories and its errors to {@link dev.ariadne.sim.hook.thread.AssertionHooks}. */
 public final class AssertionReports extends ClassVisitor {
     private AssertionReports(ClassVisitor next) {
         super(Opcodes.ASM9, next);

@@ -1,5 +1,7 @@
-package dev.ariadne.sim.hook;
+package dev.ariadne.sim.hook.thread;
 
+import dev.ariadne.sim.hook.Attachments;
+import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.classes.ProgramLoader;
 import org.jspecify.annotations.Nullable;
 
