@@ -198,8 +198,10 @@ class DocumentedBlocksTest {
                     workloads.md |  | by hand
                     workload-reference.md |  | example
                     database-service.md | @SimTest | .ci/run
+                    database-service.md | ShopTest.data_is_right: The first | example
                     database-service.md | Wrong data | example
                     effects.md |  | example
+                    findings.md | finding CartTest | example
                     http-scripts.md |  | example
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))

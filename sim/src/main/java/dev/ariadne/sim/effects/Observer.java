@@ -2,7 +2,6 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +83,8 @@ final class Observer {
 
     /** The result precedes the request, because the first notice of a failure has only the beginning of this text. */
     private String describeFailure(Operation operation, String failure) {
-        Operation.Attempt failed = Iterables.getLast(operation.tail, new Operation.Attempt(0, 0));
+        Operation.Attempt failed =
+                operation.tail.isEmpty() ? new Operation.Attempt(0, 0) : operation.tail.get(operation.tail.size() - 1);
         return "The effects of " + settings.workload() + " cannot be checked, because a request " + failed.result
                 + " without faults"
                 + (hasSucceeded

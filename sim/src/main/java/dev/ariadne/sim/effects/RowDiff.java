@@ -3,7 +3,6 @@ package dev.ariadne.sim.effects;
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import dev.ariadne.sim.check.Direction;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.observe.RowChange;
@@ -124,7 +123,7 @@ final class RowDiff {
         }
         return evidenceOf(
                 row.table(),
-                Iterables.getOnlyElement(row.cells().keySet()),
+                row.cells().keySet().iterator().next(),
                 row.isNumber() ? Direction.ofValues(after.toString(), before.toString()) : Direction.OTHER);
     }
 

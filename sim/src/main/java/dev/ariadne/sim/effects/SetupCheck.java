@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,12 +45,16 @@ public final class SetupCheck {
             if (failure.isPresent()) {
                 return failure;
             }
-            Set<String> tables = Sets.symmetricDifference(before.entrySet(), observer.rows().entrySet()).stream()
-                    .map(row -> row.getElement().table)
+            Set<String> tables = Sets.symmetricDifference(
+                            before.entrySet(), observer.rows().entrySet())
+                    .stream()
+                    .map(row -> Objects.requireNonNull(row.getElement()).table)
                     .collect(Collectors.toCollection(TreeSet::new));
             Attempt attempt = operation.prefix.get(step);
             lines.add(settings.requests().get(step).name() + " " + attempt.result + ", and "
-                    + (tables.isEmpty() ? "changed no data before its response" : "changed " + String.join(", ", tables)));
+                    + (tables.isEmpty()
+                            ? "changed no data before its response"
+                            : "changed " + String.join(", ", tables)));
         }
         return Optional.empty();
     }

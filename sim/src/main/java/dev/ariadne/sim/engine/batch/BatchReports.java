@@ -42,13 +42,13 @@ final class BatchReports {
     }
 
     /** Receives each run that fails the test, in order. A cheap test without a deadline needs no first report, because its complete report follows soon. */
-    void add(RunResult run, Finding finding, Set<FindingId> others) {
+    void add(RunResult run, Finding finding, Set<FindingId> others, boolean isCostly) {
         similar.computeIfAbsent(finding.id, any -> new SimilarFailures()).add(run);
-        if (finding.runs() == 1 && suitsFirstReport(run) && (run.isCostly() || SearchTime.isLimited(options))) {
+        if (finding.runs() == 1 && suitsFirstReport(run) && (isCostly || SearchTime.isLimited(options))) {
             RunBudget budget = RunBudget.of(shrinkBudget, deadline.share(SHRINKING_PERCENT));
             Variants variants = new Variants(runner, budget).avoiding(others);
             Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).ofFirstReport();
-            first.put(run, new FirstReport(variants, diagnoser, run.asEnded(), deadline));
+            first.put(run, new FirstReport(variants, diagnoser, run.asEnded(), deadline, isCostly));
         }
     }
 

@@ -200,7 +200,7 @@ final class BatchSearch {
             progress.clear();
             onFailure.accept(run, failure);
             announceFurtherFailures();
-            reports.add(run, failure, results.findings.otherThan(failure));
+            reports.add(run, failure, results.findings.otherThan(failure), run.isCostly());
         }
         isStopped = stop.isMet(sources.sweep.isExploring());
         if (!stop.endsWithFailure() && !isAdditional && !isStopped) {

@@ -29,6 +29,7 @@ final class FirstReport {
     private final Ended whole;
     private final Variants variants;
     private final Deadline deadline;
+    private final boolean isCostly;
     private final Set<Plan> tried = new LinkedHashSet<>();
 
     /** The smallest failing run so far. */
@@ -40,7 +41,8 @@ final class FirstReport {
     private boolean hasBegun;
 
     /** @param variants has the budget for finding the minimal faults, which may be empty */
-    FirstReport(Variants variants, Diagnoser diagnoser, Ended whole, Deadline deadline) {
+    FirstReport(Variants variants, Diagnoser diagnoser, Ended whole, Deadline deadline, boolean isCostly) {
+        this.isCostly = isCostly;
         runner = variants.runner;
         this.variants = variants;
         this.deadline = deadline;
@@ -107,7 +109,7 @@ final class FirstReport {
      */
     private Optional<TracedRun> writeAndShrink() {
         shrunk = BriefPlans.shrink(variants, whole).orElse(shrunk);
-        if (shrunk.source() == Shrunk.Source.BRIEF || !whole.isCostly()) {
+        if (shrunk.source() == Shrunk.Source.BRIEF || !isCostly) {
             write();
             return traced();
         }

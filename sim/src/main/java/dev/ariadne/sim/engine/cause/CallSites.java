@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -96,7 +96,7 @@ public final class CallSites {
     private static List<StackTraceElement> shownFrames(Call call, int site, List<List<StackTraceElement>> others) {
         List<StackTraceElement> stack = call.stack();
         int caller = Math.min(site + 1, stack.size() - 1);
-        SortedSet<Integer> shown = new TreeSet<>(List.of(site, caller));
+        NavigableSet<Integer> shown = new TreeSet<>(List.of(site, caller));
         IntStream.range(caller, stack.size())
                 .filter(i -> !isSameFile(stack.get(i), stack.get(site)) && !isSameFile(stack.get(i), stack.get(caller)))
                 .findFirst()
@@ -108,7 +108,10 @@ public final class CallSites {
                 .ifPresent(shown::add);
         // The innermost frames can belong to a library that Ariadne does not know.
         call.origin.frames().stream().limit(1).map(stack::indexOf).forEach(shown::add);
-        return shown.tailSet(site).stream().map(stack::get).distinct().toList();
+        return shown.tailSet(site, /* inclusive= */ true).stream()
+                .map(stack::get)
+                .distinct()
+                .toList();
     }
 
     private static boolean isSameFile(StackTraceElement one, StackTraceElement other) {

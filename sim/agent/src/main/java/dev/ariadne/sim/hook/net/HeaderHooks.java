@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 /** Lets Ariadne's own requests have the headers that the JDK's HTTP client restricts. The JDK's property for that would also affect the user's clients. */
 public final class HeaderHooks {
+    @SuppressWarnings("UnnecessaryLambda") // a simulated thread must not link a lambda
     private static final BiPredicate<String, String> ALL = (name, value) -> true;
 
     private HeaderHooks() {}
