@@ -13,13 +13,17 @@ import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.HttpScript;
 import dev.ariadne.sim.workload.Workload;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -30,15 +34,19 @@ import searching.Launches;
 class BriefPlansTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String DOUBLE_CHARGE = "left extra rows in charge";
+    private static final int FIRST_NUMBER = 10_001;
     private static final String SHORTENED = "This run is shortened";
+
+    /** This property replaces the number of orders that the shop writes safely. */
+    private static final String FIX = "brief.safe-orders";
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
         private final List<Map<String, String>> charges = new CopyOnWriteArrayList<>();
         private final List<Map<String, String>> orders = new CopyOnWriteArrayList<>();
 
-        /** Until the shop has this many orders, it makes both writes at once. */
-        private int safeOrders;
+        /** For this number of first customers, the shop looks for an earlier charge. */
+        private int safeOrders = Integer.getInteger(FIX, 0);
 
         private void serve() throws Exception {
             HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
@@ -51,8 +59,11 @@ class BriefPlansTest {
             Map<String, String> row =
                     Map.of("customer", exchange.getRequestURI().getPath().substring(1));
             if (!orders.contains(row)) {
-                charges.add(row);
-                LockSupport.parkNanos(orders.size() < safeOrders ? 0 : 200_000_000);
+                int number = Integer.parseInt(row.get("customer").substring("user-".length())) - FIRST_NUMBER;
+                if (number >= safeOrders || !charges.contains(row)) {
+                    charges.add(row);
+                }
+                LockSupport.parkNanos(200_000_000);
                 orders.add(row);
             }
             exchange.sendResponseHeaders(204, -1);
@@ -76,6 +87,16 @@ class BriefPlansTest {
             run(sim);
         }
 
+        @SimTest(seeds = 30)
+        void costly(Sim sim) {
+            sim.client("report", () -> {
+                for (int i = 0; i < 35_000; i++) {
+                    LockSupport.parkNanos(100_000); // each event adds to the cost of the run
+                }
+            });
+            run(sim);
+        }
+
         @SimTest(seeds = 7)
         void late_order(Sim sim) {
             safeOrders = 15;
@@ -87,6 +108,27 @@ class BriefPlansTest {
             run(sim);
             assertThat(orders).hasSizeGreaterThan(12);
         }
+    }
+
+    @AfterEach
+    void removeFix() {
+        System.clearProperty(FIX);
+    }
+
+    private static String verifyOption(String method) {
+        return "verify=" + find("-Dsim.verify=([^\\s']+)", SAMPLES.report(method, "failures=1"));
+    }
+
+    private static String outputOfPassing(String method, String option) {
+        ByteArrayOutputStream console = new ByteArrayOutputStream();
+        PrintStream original = System.out;
+        System.setOut(new PrintStream(console, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(SAMPLES.failures(method, option)).isEmpty();
+        } finally {
+            System.setOut(original);
+        }
+        return console.toString(StandardCharsets.UTF_8);
     }
 
     private static double timeOfFault(String report) {
@@ -121,5 +163,26 @@ class BriefPlansTest {
         assertThat(SAMPLES.report("counted_orders", "failures=1"))
                 .contains(DOUBLE_CHARGE, "Minimal faults")
                 .doesNotContain(SHORTENED);
+    }
+
+    @Test
+    void verification_of_a_brief_plan_repeats_its_fault_under_the_whole_load() {
+        String verify = verifyOption("any_order");
+        System.setProperty(FIX, "6");
+
+        assertThat(SAMPLES.report("any_order", verify, "shrink=0")).contains("fails if its faults are repeated");
+    }
+
+    @Test
+    void verification_of_a_costly_test_rejects_a_wrong_fix_and_lists_its_omissions() {
+        String verify = verifyOption("costly");
+
+        System.setProperty(FIX, "15");
+        assertThat(SAMPLES.report("costly", verify, "shrink=0")).contains("not verified", DOUBLE_CHARGE);
+
+        System.setProperty(FIX, "1000000");
+        assertThat(outputOfPassing("costly", verify))
+                .contains("the fix is verified", "has omitted", "8 of 10 runs with other delays", "22 of 30 seeds")
+                .doesNotContain("Dense runs:");
     }
 }

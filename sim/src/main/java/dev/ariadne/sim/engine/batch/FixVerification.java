@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.check.PassedFinding;
 import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.engine.batch.VerificationSize.Part;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Occurrence;
@@ -47,6 +48,7 @@ import java.util.stream.Stream;
 /**
  * Checks whether a change has fixed the failure of a plan. A wrong fix often only moves the bug, so a passing replay is followed by the plan's faults at
  * {@linkplain Neighbours neighbouring steps}, by the plan with other random choices or repeated faults, by new seeds, and by the test's usual search.
+ * If runs are costly, {@link VerificationSize} shortens these parts. Each part has its most promising runs first.
  */
 final class FixVerification {
     /** The number of a plan's last lines that are moved. The same number of missed lines is moved too. */
@@ -76,9 +78,12 @@ final class FixVerification {
     private final Acceptance acceptance;
     private final KeptPlans kept;
     private final Deadline deadline;
-    private final SeedBatch batch;
+    private final SearchTime searchTime;
+    private final SeedBatch.Settings declared;
     private final RaceList races;
     private final List<String> passed = new ArrayList<>();
+    private final List<String> omitted = new ArrayList<>();
+    private VerificationSize size = VerificationSize.FULL;
 
     /** The given plan, in which each missed line is replaced as soon as one of its neighbours has happened. */
     private Plan plan;
@@ -93,19 +98,48 @@ final class FixVerification {
         plan = given;
         acceptance = Acceptance.ofReplay(runner, options, given);
         deadline = SearchTime.deadlineOf(options);
-        batch = new SeedBatch(
+        searchTime = new SearchTime(options);
+        this.declared = declared;
+    }
+
+    private SeedBatch newBatch() {
+        long all = Math.max(declared.seeds(), 2 * number(Knob.SAVED_BATCH_RUNS));
+        long seeds = options.get(SimOption.SEEDS).isPresent() ? all : limit(Part.SEARCH, all, "seeds of the search");
+        // Dense runs have no faults, so they are the least likely to show a bug that needs a fault and no thread
+        // switch.
+        boolean omitsDenseRuns = seeds < all
+                && !plan.faults().isEmpty()
+                && Switches.of(plan).isEmpty()
+                && options.get(SimOption.DENSE).isEmpty();
+        if (omitsDenseRuns) {
+            omitted.add("any dense runs, because the failure needs a fault");
+        }
+        return new SeedBatch(
                 runner,
-                options,
+                omitsDenseRuns ? options.withDefault(SimOption.DENSE, "false") : options,
                 new SeedBatch.Settings(
                         declared.from(),
-                        Math.max(declared.seeds(), 2 * number(Knob.SAVED_BATCH_RUNS)),
+                        seeds,
                         declared.regressions(),
                         declared.sweep(),
                         declared.guided(),
                         declared.crashAtEveryDiskCall(),
-                        declared.reachAll()),
+                        declared.reachAll() && seeds >= declared.seeds()),
                 acceptance,
-                new SearchTime(options));
+                searchTime);
+    }
+
+    /** Returns how many runs of a part take place, and records the others. */
+    private long limit(Part part, long all, String description) {
+        long count = size.limit(part, all);
+        if (count < all) {
+            omitted.add((all - count) + " of " + all + " " + description);
+        }
+        return count;
+    }
+
+    private <T> List<T> firstOf(List<T> all, Part part, String description) {
+        return all.subList(0, (int) limit(part, all.size(), description));
     }
 
     private long number(Knob knob) {
@@ -135,6 +169,7 @@ final class FixVerification {
             replay = run(whole);
             sim = requirePass(replay, "the brief plan passes, but fails with the whole workload");
         }
+        size = VerificationSize.of(sim);
         List<TimedFault> missed = SavedPlans.missedLines(whole, sim);
         plan = SavedPlans.withAbsoluteTimes(whole, sim);
         passed.add(
@@ -153,17 +188,19 @@ final class FixVerification {
         tryOtherChoices();
         tryRepetitions(ofRenewed);
         tryNewSeeds();
-        trySearch();
+        SeedBatch batch = newBatch();
+        trySearch(batch);
         if (!batch.outcome().omissions.isEmpty()) {
             throw unverified(
-                    batch.time.isUp()
+                    searchTime.isUp()
                             ? OUT_OF_TIME
                             : "the search has not run "
                                     + batch.outcome().omissions.get(0));
         }
-        passed.add("the test's usual search, whose summary is above");
-        requireNoRace();
-        printSuccess();
+        boolean isShorter = batch.settings.seeds() < declared.seeds();
+        passed.add((isShorter ? "a part of " : "") + "the test's usual search, whose summary is above");
+        requireNoRace(batch);
+        printSuccess(batch);
 
         if (!lost.isEmpty()) {
             System.out.println("The plan cannot be renewed, because the code has no place for this line: "
@@ -188,7 +225,7 @@ final class FixVerification {
     }
 
     /** A remaining race can cause the failure through a stale read, which no run simulates. A harmful race may explain any failure that needs no fault. */
-    private void requireNoRace() {
+    private void requireNoRace(SeedBatch batch) {
         races.addAll(batch.outcome().races);
         Predicate<Race> isOnData = kept.isOnDataOf(named, options);
         boolean mayBeRace = Switches.otherFaults(given).isEmpty()
@@ -203,7 +240,7 @@ final class FixVerification {
         }
     }
 
-    private void trySearch() {
+    private void trySearch(SeedBatch batch) {
         requireTime();
         String ifFailed = "the plan passes, but the test's usual search fails";
         List<Finding> all = batch.outcome().findings.all();
@@ -262,9 +299,14 @@ final class FixVerification {
                 .min(Comparator.comparing(each -> !mayBeSameBug(each)));
     }
 
-    private void printSuccess() {
+    private void printSuccess(SeedBatch batch) {
         System.out.println(runner.folder.test() + ": the fix is verified. These runs passed:");
         passed.forEach(line -> System.out.println("  " + line));
+        if (!omitted.isEmpty()) {
+            System.out.println("The runs of this test are costly, so the verification has omitted:");
+            omitted.forEach(line -> System.out.println("  " + line));
+            System.out.println("For the whole search, run the test without " + SimOption.VERIFY + ".");
+        }
         if (batch.outcome().isExploring || batch.outcome().sweepObstacle != null) {
             System.out.println("warning: The sweep has not tried all its faults on the changed code. Raise "
                     + SimOption.SEEDS + " until it is complete.");
@@ -304,8 +346,11 @@ final class FixVerification {
         Sim survey = requirePass(
                 acceptance.run(runner, RunSpec.replaying(others), () -> new Trace().withSteps()),
                 "the test fails with fewer faults than the plan has");
-        List<TimedFault> neighbours =
-                Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList();
+        List<TimedFault> neighbours = firstOf(
+                Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList(),
+                Part.NEIGHBOURS,
+                "neighbouring steps of the "
+                        + (Switches.isSwitch(line) ? "thread switch" : "fault at " + Quantities.seconds(time)));
         List<TimedFault> happened = new ArrayList<>();
         Iterator<TimedFault> inOrder = neighbours.iterator();
         runAll(
@@ -340,7 +385,8 @@ final class FixVerification {
                 ? plan.withKnob(Knob.SCHEDULING, Scheduling.RANDOM.label())
                 : plan;
         List<RunSpec> runs = new ArrayList<>();
-        for (int salt = 1; salt <= RESEEDS; salt++) {
+        long count = limit(Part.OTHER_DELAYS, RESEEDS, "runs with other delays and thread switches");
+        for (int salt = 1; salt <= count; salt++) {
             runs.add(RunSpec.replaying(random.withReseeds(Stream.concat(
                             plan.reseeds().stream().filter(earlier -> earlier.at() < from),
                             Stream.of(new Reseed(from, salt)))
@@ -351,19 +397,24 @@ final class FixVerification {
                 runs,
                 "the plan passes, but fails with other delays and thread switches",
                 run -> {});
-        passed.add(RESEEDS + " runs of the plan with other delays and thread switches");
+        passed.add(count + " runs of the plan with other delays and thread switches");
     }
 
     private void tryRepetitions(Sim replay) {
         Draws draws = Draws.of(plan.seed(), "verify");
-        List<RunSpec> runs = new ArrayList<>();
+        List<RunSpec> all = new ArrayList<>();
         for (int i = 0; i < REPEATING_RUNS; i++) {
             List<TimedFault> copies = Neighbours.repetitions(replay.nemesis().history(), draws);
             if (!copies.isEmpty()) {
-                runs.add(RunSpec.replaying(plan.withSortedFaults(
+                all.add(RunSpec.replaying(plan.withSortedFaults(
                         Stream.concat(plan.faults().stream(), copies.stream()).toList())));
             }
         }
+        if (size.limit(Part.REPETITIONS, all.size()) < all.size()) {
+            // A run with more copies has more chances to hit the code that has not recovered yet.
+            all.sort(Comparator.comparingInt(run -> -run.given().faults().size()));
+        }
+        List<RunSpec> runs = firstOf(all, Part.REPETITIONS, "runs with repeated faults");
         if (!runs.isEmpty()) {
             runAll(
                     "4 of 6 (repeated faults)",
@@ -375,7 +426,7 @@ final class FixVerification {
     }
 
     private void tryNewSeeds() {
-        long count = number(Knob.SAVED_RANDOM_SEEDS);
+        long count = limit(Part.NEW_SEEDS, number(Knob.SAVED_RANDOM_SEEDS), "new random seeds");
         if (count > 0) {
             runAll(
                     "5 of 6 (new seeds)",

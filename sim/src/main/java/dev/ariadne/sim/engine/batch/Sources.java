@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Selects the sources of a batch's runs from the test's settings and the options. */
 final class Sources {
     /** A smaller batch has only random seeds. */
-    private static final int SWEEP_SEEDS_MIN = 8;
+    static final int SWEEP_SEEDS_MIN = 8;
 
     /** Supplies the runs of all sources, as the runner performs them. */
     final RunModifier runs;

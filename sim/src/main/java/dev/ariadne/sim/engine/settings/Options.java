@@ -63,6 +63,13 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
                 : parameters.apply(option.property).or(() -> Optional.ofNullable(System.getenv(option.variable())));
     }
 
+    /** Returns options in which an option has the given value, unless the user has set it. */
+    public Options withDefault(SimOption option, String value) {
+        String key = isCommandLine ? flag(option.property) : option.property;
+        Optional<String> chosen = Optional.of(get(option).orElse(value));
+        return new Options(name -> name.equals(key) ? chosen : parameters.apply(name), isCommandLine);
+    }
+
     private Optional<String> get(SimOption option, SimOption.Type type) {
         checkArgument(option.type == type, "%s has the type %s, not %s", option, option.type, type);
         return get(option);
