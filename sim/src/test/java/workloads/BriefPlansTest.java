@@ -87,7 +87,7 @@ class BriefPlansTest {
             run(sim);
         }
 
-        @SimTest(seeds = 30)
+        @SimTest(seeds = 30, regressions = 2)
         void costly(Sim sim) {
             sim.client("report", () -> {
                 for (int i = 0; i < 35_000; i++) {
@@ -182,7 +182,7 @@ class BriefPlansTest {
 
         System.setProperty(FIX, "1000000");
         assertThat(outputOfPassing("costly", verify))
-                .contains("the fix is verified", "has omitted", "8 of 10 runs with other delays", "22 of 30 seeds")
-                .doesNotContain("Dense runs:");
+                .contains("the fix is verified", "has omitted", "8 of 10 runs with other delays", "21 of 29 seeds")
+                .doesNotContain("Dense runs:", "The sweep did not begin");
     }
 }

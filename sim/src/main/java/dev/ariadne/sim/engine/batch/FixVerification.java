@@ -104,7 +104,11 @@ final class FixVerification {
 
     private SeedBatch newBatch() {
         long all = Math.max(declared.seeds(), 2 * number(Knob.SAVED_BATCH_RUNS));
-        long seeds = options.get(SimOption.SEEDS).isPresent() ? all : limit(Part.SEARCH, all, "seeds of the search");
+        // A regression seed can be one of these seeds, but does not count towards the minimum of a sweep.
+        long regressions = Math.min(all, declared.regressions().size());
+        long seeds = options.get(SimOption.SEEDS).isPresent()
+                ? all
+                : regressions + limit(Part.SEARCH, all - regressions, "seeds of the search");
         // Dense runs have no faults, so they are the least likely to show a bug that needs a fault and no thread
         // switch.
         boolean omitsDenseRuns = seeds < all
