@@ -49,6 +49,7 @@ class FirstRunTest {
         private final List<Map<String, String>> charges = new CopyOnWriteArrayList<>();
         private final boolean isFixed = Boolean.getBoolean(IS_FIXED);
         private int boots;
+        private int stock = Integer.MAX_VALUE;
 
         void serve() throws Exception {
             boots++;
@@ -64,6 +65,10 @@ class FirstRunTest {
         private void charge(HttpExchange exchange) throws IOException {
             Map<String, String> row = Map.of("customer", exchange.getRequestURI().getPath().substring("/charges/".length()));
             String method = exchange.getRequestMethod();
+            if (charges.size() >= stock) {
+                respond(exchange, 409, "sold out");
+                return;
+            }
             if (method.equals("POST") || (method.equals("PUT") && !charges.contains(row))) {
                 LockSupport.parkNanos(20_000_000);
                 charges.add(row);
@@ -145,6 +150,12 @@ class FirstRunTest {
 
         @SimTest(seeds = 30)
         void race(Sim sim) {
+            run(sim, script.put("/charges/{id}", "{}"));
+        }
+
+        @SimTest(seeds = 30)
+        void small_stock(Sim sim) {
+            shop.stock = 10;
             run(sim, script.put("/charges/{id}", "{}"));
         }
 
@@ -241,5 +252,18 @@ class FirstRunTest {
     void learning_neither_uses_the_budget_of_its_run_nor_reaches_the_final_requests() {
         assertThat(SAMPLES.failures("counted_charges")).isEmpty();
         assertThat(takeConsole()).contains("The data is right after 32 races");
+    }
+
+    @Test
+    void races_of_the_first_run_are_not_listed_as_omitted() {
+        System.setProperty(IS_FIXED, "true");
+
+        assertThat(SAMPLES.failures("race", "seeds=1")).isEmpty();
+        assertThat(takeConsole()).contains("The data is right after 32 races").doesNotContain("time limit");
+    }
+
+    @Test
+    void stock_that_the_learning_uses_up_is_named_as_the_cause() {
+        assertThat(SAMPLES.report("small_stock", "shrink=0")).contains("If it has used up a stock or a quota");
     }
 }

@@ -166,6 +166,7 @@ final class BatchSearch {
                 .map(revised -> acceptance.run(runner, revised, sources::newTrace))
                 .orElse(run);
         sources.races.precededBy(spec, complete);
+        omissions.add(spec);
         add(spec, complete, /* isAdditional= */ true);
         Runnable followUp = reports.followUpOf(complete);
         if (!isStopped && followUp != null) {

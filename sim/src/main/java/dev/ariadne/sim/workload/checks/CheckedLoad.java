@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload.checks;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.effects.Learned;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.GenericCheck;
@@ -90,11 +91,10 @@ public final class CheckedLoad {
             learning.result().accept(Learner.learn(settings, service));
         } else if (reference instanceof EffectsReference.Checking checking) {
             load.harness().schedule().calm();
-            Supplier<EffectsCheck> usual =
-                    () -> new EffectsCheck(settings, service, checking.learned().apply(load.name()));
+            Supplier<Learned> ofLearningRun = () -> checking.learned().apply(load.name()).get();
             EffectsCheck check = learnsEffects(load.harness())
-                    ? learnForRaces(load.harness(), settings, service).orElseGet(usual)
-                    : usual.get();
+                    ? learnForRaces(load.harness(), settings, service, ofLearningRun)
+                    : new EffectsCheck(settings, service, checking.learned().apply(load.name()));
             return Optional.of(new CheckedLoad(load, service, check, effects.declaration()));
         }
         return Optional.empty();
@@ -105,20 +105,23 @@ public final class CheckedLoad {
         return harness.choosesRaces() && harness.chooses(Knob.LEARNING_BEFORE_RACES);
     }
 
-    /** Returns nothing if the effects cannot be learned in this run. The learning run then decides, because its restart may explain a difference. */
-    private static Optional<EffectsCheck> learnForRaces(Harness harness, Settings settings, LoadService service) {
+    /** If the effects cannot be learned in this run, the learning run decides, because its restart may explain a difference. */
+    private static EffectsCheck learnForRaces(Harness harness, Settings settings, LoadService service, Supplier<Learned> ofLearningRun) {
         harness.enter(Phase.of("check of the setup"));
         List<String> lines = new ArrayList<>(List.of("The first operation of " + settings.workload() + " succeeded:"));
         SetupCheck.run(settings, service).forEach(line -> lines.add("  " + line));
         harness.announce(lines);
         harness.enter(new Phase("learning", 0));
         try {
-            return Optional.of(harness.asReference(() -> Learner.learnForRaces(settings, service)));
+            return harness.asReference(() -> Learner.learnForRaces(settings, service));
         } catch (IllegalStateException impossible) {
-            return Optional.empty();
+            // The learning run follows.
         } finally {
             service.sender().forgetOperations();
         }
+        // Its failure names the cause, such as a stock that is used up. Further operations in this run would fail without naming it.
+        Learned learned = ofLearningRun.get();
+        return new EffectsCheck(settings, service, () -> learned);
     }
 
     /** Runs a new operation, or retries the failed request of an earlier one. Half of the operations stop early, because a later request could erase wrong data. */
