@@ -8,11 +8,11 @@ import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpScript;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,7 +63,8 @@ class FirstRunTest {
 
         /** A PUT charges a customer once, a POST charges each time, and a GET counts the charges. */
         private void charge(HttpExchange exchange) throws IOException {
-            Map<String, String> row = Map.of("customer", exchange.getRequestURI().getPath().substring("/charges/".length()));
+            Map<String, String> row =
+                    Map.of("customer", exchange.getRequestURI().getPath().substring("/charges/".length()));
             String method = exchange.getRequestMethod();
             if (charges.size() >= stock) {
                 respond(exchange, 409, "sold out");
@@ -189,7 +190,12 @@ class FirstRunTest {
         @SimTest(seeds = 1, strict = true, simulatedSecondsMax = 600)
         void counted_charges(Sim sim) {
             start(sim);
-            checkEffects(sim, script.post("/charges/{id}", "{}").afterRecovery().get("/charges/{id}").expectJson("/count", "1"));
+            checkEffects(
+                    sim,
+                    script.post("/charges/{id}", "{}")
+                            .afterRecovery()
+                            .get("/charges/{id}")
+                            .expectJson("/count", "1"));
             sim.run();
         }
     }
@@ -220,7 +226,8 @@ class FirstRunTest {
                 .containsOnlyOnce(BOOTED);
 
         String plan = "plan=" + find("-Dsim.plan=([^\\s']+)", report);
-        assertThat(SAMPLES.report("race", plan, "shrink=0")).contains("Two concurrent copies", find("(hash \\w+)", report));
+        assertThat(SAMPLES.report("race", plan, "shrink=0"))
+                .contains("Two concurrent copies", find("(hash \\w+)", report));
         assertThat(takeConsole()).containsOnlyOnce(BOOTED);
 
         System.setProperty(IS_FIXED, "true");

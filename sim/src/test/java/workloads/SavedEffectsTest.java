@@ -13,6 +13,7 @@ import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,12 +61,20 @@ class SavedEffectsTest {
 
         @SimTest
         void charge(Sim sim) throws IOException {
+            run(sim, JavaProgram.of(Shop.class));
+        }
+
+        @SimTest
+        void thin_jar(Sim sim) throws IOException {
+            run(sim, JavaProgram.jar(Path.of(System.getProperty(FOLDER), "shop.jar")));
+        }
+
+        private void run(Sim sim, JavaProgram program) throws IOException {
             System.out.println(BEGINS);
             Path files = Path.of(System.getProperty(FOLDER));
             Path settings = files.resolve("settings");
             String amount = Files.readString(files.resolve("amount.txt"));
-            JavaProgram program = JavaProgram.of(Shop.class).withFiles(settings);
-            Machine shop = sim.server("shop", program, settings.toString());
+            Machine shop = sim.server("shop", program.withFiles(settings), settings.toString());
             sim.workload("user", id -> charges.add(Map.of("customer", id, "amount", amount)))
                     .threads(1)
                     .checkingEffects()
@@ -90,8 +102,12 @@ class SavedEffectsTest {
     }
 
     private Job job() {
+        return job("charge");
+    }
+
+    private Job job(String method) {
         console.reset();
-        assertThat(SAMPLES.failures("charge", "seed=3")).isEmpty();
+        assertThat(SAMPLES.failures(method, "seed=3")).isEmpty();
         String text = console.toString(StandardCharsets.UTF_8);
         return new Job((int) text.lines().filter(BEGINS::equals).count(), find("(seed 3 passed .*)", text));
     }
@@ -113,6 +129,35 @@ class SavedEffectsTest {
         System.setProperty(COMPUTED, "true");
         assertThat(job()).as("with a property that no class names").isEqualTo(learning);
         assertThat(job()).isEqualTo(saved);
+    }
+
+    @Test
+    void edit_of_a_library_that_a_manifest_names_learns_again() throws IOException {
+        Path library = Files.createDirectory(folder.resolve("lib")).resolve("shop.jar");
+        writeJar(folder.resolve("shop.jar"), Map.of("Main-Class", Shop.class.getName(), "Class-Path", "lib/shop.jar"));
+        writeJar(library, Map.of("Version", "1"), Shop.class);
+        Job learning = job("thin_jar");
+        assertThat(job("thin_jar").runs()).isEqualTo(learning.runs() - 1);
+
+        writeJar(library, Map.of("Version", "2"), Shop.class);
+        assertThat(job("thin_jar").runs()).isEqualTo(learning.runs());
+    }
+
+    /** Replaces the file instead of overwriting it, because a class loader may still have it open. */
+    private static void writeJar(Path file, Map<String, String> attributes, Class<?>... classes) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        attributes.forEach(manifest.getMainAttributes()::putValue);
+        Files.deleteIfExists(file);
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file), manifest)) {
+            for (Class<?> type : classes) {
+                String name = type.getName().replace('.', '/') + ".class";
+                jar.putNextEntry(new JarEntry(name));
+                try (InputStream classFile = type.getResourceAsStream("/" + name)) {
+                    classFile.transferTo(jar);
+                }
+            }
+        }
     }
 
     @Test

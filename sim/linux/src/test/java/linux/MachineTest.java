@@ -3,10 +3,12 @@ package linux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RealInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +50,20 @@ class MachineTest {
                 .toList();
         assertThat(outputs).extracting(lines -> lines.get(0)).doesNotHaveDuplicates();
         assertThat(outputs.stream().map(lines -> lines.get(3)).distinct()).hasSizeGreaterThan(1);
+    }
+
+    /** Saved effects are valid only for as long as these inputs are unchanged. */
+    @Test
+    void installed_files_that_a_program_reads_are_inputs_of_its_run() {
+        Sim run = Programs.play(1, sim -> {
+            Machine machine = sim.server("box", Linux.program("sh"), "-c", "read line < /usr/bin/env; true");
+            sim.await(
+                    "the exit",
+                    Duration.ofMinutes(1),
+                    () -> machine.exitStatus().isPresent());
+        });
+
+        assertThat(Simulator.of(run).inputs()).extracting(RealInput::path).contains(Path.of("/usr/bin/env"));
     }
 
     @Test

@@ -69,14 +69,17 @@ final class Overlay {
 
     private boolean isReadableOutside(Path path) throws IOException {
         if (!MachinePaths.DIFFER_FROM_HOST) {
-            boolean isReadable = readableOutside.test(path);
-            if (used != null) {
-                used.addAccess(path, isReadable);
-            }
-            return isReadable;
+            return isReadableOnHost(path);
         }
-        return MachinePaths.hasDrive(path)
-                && files.services.outside(() -> readableOutside.test(MachinePaths.onHost(path)));
+        return MachinePaths.hasDrive(path) && files.services.outside(() -> isReadableOnHost(MachinePaths.onHost(path)));
+    }
+
+    private boolean isReadableOnHost(Path path) {
+        boolean isReadable = readableOutside.test(path);
+        if (used != null) {
+            used.addAccess(path, isReadable);
+        }
+        return isReadable;
     }
 
     /** If a path is a real file in the project's folder, copies the file to the disk so that the program can change it. */
@@ -170,7 +173,10 @@ final class Overlay {
     List<String> list(String path, ExternalFile external) throws IOException {
         Set<String> names = new TreeSet<>(external.list());
         if (used != null && external instanceof RealFile real) {
-            used.addListing(real.path());
+            used.addListing(
+                    MachinePaths.DIFFER_FROM_HOST
+                            ? files.services.outside(() -> MachinePaths.onHost(real.path()))
+                            : real.path());
         }
         if (project != null && project.contains(files.absolute(path))) {
             names.removeIf(name -> !isOutside(path + "/" + name));

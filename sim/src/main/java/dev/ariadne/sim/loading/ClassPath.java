@@ -73,7 +73,12 @@ public final class ClassPath {
 
     /** Returns the {@linkplain #visibleEntries class path} of a loader, followed by the files that its manifests name. */
     public static List<Path> withReferences(ClassLoader loader) {
-        return Manifests.withReferences(visibleEntries(loader));
+        return withReferences(visibleEntries(loader));
+    }
+
+    /** Returns the given entries, followed by the files that their manifests name. */
+    public static List<Path> withReferences(List<Path> entries) {
+        return Manifests.withReferences(entries);
     }
 
     /** Returns whether a loader finds classes only in the JDK and on its {@linkplain #visibleEntries class path}. */

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.file.UsedFiles;
+import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.machine.RealInput.Extent;
 import dev.ariadne.sim.schedule.Steps;
 import java.nio.file.Path;
@@ -46,8 +47,8 @@ public final class Inventory {
         }
     }
 
-    /** Declares a file on which the run depends although its processes may not read it, such as the program of a saved migration. */
-    public void addInput(RealInput input) {
+    /** Declares a file that a process uses outside the file system of its machine, such as a library of a Linux program. */
+    void addInput(RealInput input) {
         declaredInputs.add(input);
     }
 
@@ -72,7 +73,7 @@ public final class Inventory {
     /** Returns the programs and the real files on which the run depends. The files that its processes use are known only if it has recorded them. */
     public Set<RealInput> inputs() {
         Set<RealInput> all = new LinkedHashSet<>(declaredInputs);
-        files.forEach(path -> all.add(new RealInput(Extent.TREE, path)));
+        ClassPath.withReferences(List.copyOf(files)).forEach(path -> all.add(new RealInput(Extent.TREE, path)));
         for (UsedFiles used : usedFiles) {
             used.accessed().forEach(path -> all.add(new RealInput(Extent.ENTRY, path)));
             used.listed().forEach(path -> all.add(new RealInput(Extent.LISTING, path)));

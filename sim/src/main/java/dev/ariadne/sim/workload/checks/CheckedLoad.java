@@ -2,7 +2,6 @@ package dev.ariadne.sim.workload.checks;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.effects.Learned;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.GenericCheck;
@@ -10,6 +9,7 @@ import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Difference;
 import dev.ariadne.sim.effects.EffectsCheck;
+import dev.ariadne.sim.effects.Learned;
 import dev.ariadne.sim.effects.Learner;
 import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Settings;
@@ -91,7 +91,8 @@ public final class CheckedLoad {
             learning.result().accept(Learner.learn(settings, service));
         } else if (reference instanceof EffectsReference.Checking checking) {
             load.harness().schedule().calm();
-            Supplier<Learned> ofLearningRun = () -> checking.learned().apply(load.name()).get();
+            Supplier<Learned> ofLearningRun =
+                    () -> checking.learned().apply(load.name()).get();
             EffectsCheck check = learnsEffects(load.harness())
                     ? learnForRaces(load.harness(), settings, service, ofLearningRun)
                     : new EffectsCheck(settings, service, checking.learned().apply(load.name()));
@@ -106,7 +107,8 @@ public final class CheckedLoad {
     }
 
     /** If the effects cannot be learned in this run, the learning run decides, because its restart may explain a difference. */
-    private static EffectsCheck learnForRaces(Harness harness, Settings settings, LoadService service, Supplier<Learned> ofLearningRun) {
+    private static EffectsCheck learnForRaces(
+            Harness harness, Settings settings, LoadService service, Supplier<Learned> ofLearningRun) {
         harness.enter(Phase.of("check of the setup"));
         List<String> lines = new ArrayList<>(List.of("The first operation of " + settings.workload() + " succeeded:"));
         SetupCheck.run(settings, service).forEach(line -> lines.add("  " + line));
@@ -119,7 +121,8 @@ public final class CheckedLoad {
         } finally {
             service.sender().forgetOperations();
         }
-        // Its failure names the cause, such as a stock that is used up. Further operations in this run would fail without naming it.
+        // Its failure names the cause, such as a stock that is used up. Further operations in this run would fail
+        // without naming it.
         Learned learned = ofLearningRun.get();
         return new EffectsCheck(settings, service, () -> learned);
     }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.linux.file;
 
 import dev.ariadne.sim.cache.Fingerprint;
+import dev.ariadne.sim.machine.RealInput;
 import dev.ariadne.sim.world.Mixer;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -33,6 +34,11 @@ public record FileAccess(Kind kind, Path path) {
         } catch (IOException e) {
             return 0; // a missing file is a result too
         }
+    }
+
+    /** Returns this access as an input of a run, which covers the same part of the file. */
+    public RealInput asInput() {
+        return new RealInput(kind == Kind.READ ? RealInput.Extent.LISTING : RealInput.Extent.ENTRY, path);
     }
 
     private String status() throws IOException {

@@ -3,17 +3,13 @@ package dev.ariadne.sim.linux.server;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.file.AccessRecorder;
 import dev.ariadne.sim.linux.file.FileAccess;
 import dev.ariadne.sim.linux.server.ImageCache.Prepared;
 import dev.ariadne.sim.machine.DiskImage;
-import dev.ariadne.sim.machine.Inventory;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.RealInput;
-import dev.ariadne.sim.machine.RealInput.Extent;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
@@ -64,22 +60,10 @@ public final class Images {
         }
         if (result instanceof Prepared data) {
             data.accesses().forEach(AccessRecorder.of(user.world().trace())); // the user may be another recipe
-            declareInputs(List.of(key, data.accesses()), Simulator.of(user).inventory());
+            ImageInputs.declare(user, List.of(key, data.accesses()));
             return data.images();
         }
         throw user.fail(result.toString());
-    }
-
-    /** A run depends on the programs and files that have produced its images, although it may not use them itself. */
-    private static void declareInputs(Object part, Inventory inventory) {
-        if (part instanceof List<?> parts) {
-            parts.forEach(each -> declareInputs(each, inventory));
-        } else if (part instanceof MigrationProgram program) {
-            program.launch().files().forEach(path -> inventory.addInput(new RealInput(Extent.TREE, path)));
-        } else if (part instanceof FileAccess access) {
-            inventory.addInput(new RealInput(
-                    access.kind() == FileAccess.Kind.READ ? Extent.LISTING : Extent.ENTRY, access.path()));
-        }
     }
 
     private Object prepare(List<?> key, OptionalLong cacheKey, Function<Sim, List<Machine>> recipe) {

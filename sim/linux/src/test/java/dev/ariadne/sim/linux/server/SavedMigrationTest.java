@@ -8,8 +8,10 @@ import dev.ariadne.sim.cache.UnusableCacheException;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RealInput;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.InputStream;
@@ -119,7 +121,12 @@ class SavedMigrationTest {
         };
         int before = migrations;
         Simulation test = sim -> images.get(sim, List.of(migration), recipe);
-        assertThat(Sim.play(test, 1, Budget.USUAL, new Trace()).violation()).isNull();
+        Sim run = Sim.play(test, 1, Budget.USUAL, new Trace());
+        assertThat(run.violation()).isNull();
+        assertThat(Simulator.of(run).inputs())
+                .as("the files that invalidate saved effects, although the run had no machine yet")
+                .extracting(RealInput::path)
+                .contains(build.resolve("migrate.jar"));
         return migrations > before;
     }
 }

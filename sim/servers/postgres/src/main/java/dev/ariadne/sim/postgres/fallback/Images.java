@@ -4,7 +4,10 @@ import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.linux.file.AccessRecorder;
+import dev.ariadne.sim.linux.file.FileAccess;
 import dev.ariadne.sim.linux.host.ServerException;
+import dev.ariadne.sim.linux.server.ImageInputs;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.postgres.common.Initdb;
 import dev.ariadne.sim.postgres.common.Installation;
@@ -33,7 +36,17 @@ final class Images {
     /** A preparation that has failed is not repeated for each seed. */
     private static final Map<Key, ServerException> failures = new HashMap<>();
 
+    /** The real files that each migration has used, in addition to its class path and its declared files. */
+    private static final Map<Recipe, List<FileAccess>> accesses = new HashMap<>();
+
     private Images() {}
+
+    /** Makes a run depend on the files of a recipe that has been prepared. */
+    static synchronized void declareInputs(Sim user, Recipe recipe) {
+        if (recipe instanceof Recipe.Migration migration) {
+            ImageInputs.declare(user, List.of(migration.program(), accesses.getOrDefault(recipe, List.of())));
+        }
+    }
 
     /** Returns a cluster that is shut down, and whose database "app" is empty. */
     static Cluster empty(Installation installation, Initdb initdb) throws IOException {
@@ -101,13 +114,15 @@ final class Images {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(migration.program().classes());
-        try {
+        Trace trace = new Trace();
+        try (AccessRecorder recorder = AccessRecorder.start(trace)) {
             Violation violation = Sim.play(
-                            sim -> result.add(migrate(sim, empty, settings, migration)), 0, Budget.USUAL, new Trace())
+                            sim -> result.add(migrate(sim, empty, settings, migration)), 0, Budget.USUAL, trace)
                     .violation();
             if (violation != null) {
                 throw failure(violation.detail());
             }
+            accesses.computeIfAbsent(migration, any -> new ArrayList<>()).addAll(recorder.accesses());
             return result.get(0);
         } finally {
             thread.setContextClassLoader(before);

@@ -78,8 +78,12 @@ public final class PostgresServer implements RealServer, Server {
         if (initdb.equals(Initdb.USUAL)) {
             Images.empty(installation, initdb); // reports a missing program at once
         }
-        return add(sim, name, settings, () -> Images.of(installation, initdb, recipe, settings))
-                .server();
+        ImageSource source = () -> {
+            Cluster image = Images.of(installation, initdb, recipe, settings);
+            Images.declareInputs(sim, recipe);
+            return image;
+        };
+        return add(sim, name, settings, source).server();
     }
 
     /** Adds a machine whose server starts from a copy of a prepared cluster. */
