@@ -185,6 +185,8 @@ public final class ActivityRecorder implements ActivityLog {
         } else if (kind == Kind.RECEIVE) {
             observer.expectHandler();
             return own;
+        } else if (Origins.isInJdbcCall(own)) {
+            return Origins.ofCaller(own);
         }
         // An event loop sends data that other code has queued, whereas a library usually initiates its file operations
         // itself.

@@ -61,6 +61,24 @@ final class Origins {
                 && !frame.getMethodName().startsWith("$ariadne$");
     }
 
+    /** Returns whether a thread is inside a JDBC driver, which sends a statement on the thread that has issued it. */
+    static boolean isInJdbcCall(Origin ofLibrary) {
+        return !ofLibrary.callers().isEmpty()
+                && !ofLibrary.frames().isEmpty()
+                && Frameworks.isJdbcDriver(ofLibrary.frames().get(0).getClassName());
+    }
+
+    /** A service that a launcher loads from many jars has no frame that counts as the user's code, so its callers take that place. */
+    static Origin ofCaller(Origin ofLibrary) {
+        List<StackTraceElement> callers = ofLibrary.callers();
+        return new Origin(
+                ofLibrary.thread(),
+                callers.subList(0, Math.min(FRAMES_MAX, callers.size())),
+                false,
+                ofLibrary.frames().get(0),
+                callers);
+    }
+
     boolean isOfUser(Origin origin) {
         return !origin.frames().isEmpty() && isUser(origin.frames().get(0).getClassName());
     }
