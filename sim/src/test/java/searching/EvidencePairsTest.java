@@ -164,6 +164,7 @@ class EvidencePairsTest {
         }
 
         @SimTest(seeds = 2)
+        @SuppressWarnings({"ModifiedButNotUsed", "AddressSelection"}) // the list keeps the leaked files reachable
         void one_or_another_file_leaks(Sim sim) {
             String leaked = result(sim, "", "journal", "export");
             sim.failOn(GenericCheck.LEAK);
