@@ -94,7 +94,8 @@ public final class Learner {
         }
         observer.prime(); // fails if the trials have used up a stock
         learned.complete(settings, changedMeanwhile);
-        if (!isForRaces && learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
+        if (!isForRaces
+                && learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
             checkLongSeries();
         }
         return learned;
@@ -166,7 +167,7 @@ public final class Learner {
         passes = 0;
         changedMeanwhile.clear();
         takeChanges();
-        runAndSettle(Orders.all(settings.requests(), step -> false), FIRST_PACES, Duration.ofSeconds(1));
+        runAndSettle(Orders.all(settings.requests(), step -> false), FIRST_PACES, Duration.ofSeconds(1), firstWait());
         if (!latePlaces().isEmpty()) {
             return false;
         }
@@ -186,10 +187,16 @@ public final class Learner {
         }
         List<List<Integer>> orders = Lists.reverse(Orders.all(settings.requests(), sofar::accumulates));
         Set<String> ofRestart = isForRaces ? Set.of() : restart();
-        runAndSettle(orders, laterPaces(), Duration.ofSeconds(3));
+        runAndSettle(orders, laterPaces(), Duration.ofSeconds(3), learned.watched);
         boolean isComplete = latePlaces().isEmpty();
         changedMeanwhile.addAll(ofRestart);
         return isComplete;
+    }
+
+    /** Returns the wait after the first passes. An idle service is costly, so only a restart requires that they have settled completely. */
+    private Duration firstWait() {
+        Duration usual = learned.delay.plus(learned.commonWait).multipliedBy(4).plusSeconds(2);
+        return isForRaces ? Comparators.min(usual, learned.watched) : learned.watched;
     }
 
     /** A restart shows the values that depend on the process. Returns the places of the common data that it has changed. */
@@ -211,11 +218,12 @@ public final class Learner {
         return isSynchronous ? List.of(Trial.Pace.PAUSE_BEFORE_EACH) : List.of(Trial.Pace.values());
     }
 
-    private void runAndSettle(List<List<Integer>> orders, List<Trial.Pace> paces, Duration margin) {
-        int first = learned.trials.size();
+    private void runAndSettle(List<List<Integer>> orders, List<Trial.Pace> paces, Duration margin, Duration wait) {
+        // Without a restart, the last wait also serves the earlier trials.
+        int first = isForRaces ? 0 : learned.trials.size();
         paces.forEach(
                 pace -> runPass(orders, pace, learned.delay.multipliedBy(2).plus(margin)));
-        idle(learned.watched);
+        idle(wait);
         Snapshot end = observer.snapshot();
         learned.trials.subList(first, learned.trials.size()).forEach(trial -> trial.rows = end.rowsOf(trial.operation));
     }
@@ -233,7 +241,9 @@ public final class Learner {
         }
         learned.trials.addAll(trials);
         int earlierPasses = passes++;
-        double parts = trials.stream().mapToInt(trial -> pace.split(trial.order).size()).sum();
+        double parts = trials.stream()
+                .mapToInt(trial -> pace.split(trial.order).size())
+                .sum();
         int partsSent = 0;
         for (int part = 0; ; part++) {
             int sent = part;
@@ -245,7 +255,8 @@ public final class Learner {
             }
             for (Trial trial : trials) {
                 service.send(trial.operation, pace.split(trial.order).get(part));
-                service.hasLearned((earlierPasses + ++partsSent / parts) / (FIRST_PACES.size() + laterPaces().size()));
+                service.hasLearned((earlierPasses + ++partsSent / parts)
+                        / (FIRST_PACES.size() + laterPaces().size()));
                 if (watchesCommon) {
                     service.idle(learned.commonWait);
                     trial.common = trial.common.plus(takeChanges());

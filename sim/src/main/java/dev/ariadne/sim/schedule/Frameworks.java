@@ -15,7 +15,8 @@ public final class Frameworks {
               | org\\.slf4j | ch\\.qos\\.logback | org\\.apache\\.logging | okhttp3 | okio | retrofit2 ) \\.
             | ^(jakarta|javax|kotlinx?|scala|reactor|feign)\\.""");
 
-    private static final Pattern JDBC_DRIVER = Pattern.compile("(^|\\.)(org\\.postgresql|org\\.mariadb\\.jdbc|com\\.mysql)\\.");
+    private static final Pattern JDBC_DRIVER =
+            Pattern.compile("(^|\\.)(org\\.postgresql|org\\.mariadb\\.jdbc|com\\.mysql)\\.");
 
     private final Map<String, Boolean> known = new LinkedHashMap<>();
 

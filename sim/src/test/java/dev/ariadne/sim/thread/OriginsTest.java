@@ -40,6 +40,7 @@ class OriginsTest {
 
         assertThat(Origins.isInJdbcCall(inDriver)).isTrue();
         assertThat(Origins.ofCaller(inDriver)).isEqualTo(new Origin("worker", service, false, STACK[1], service));
-        assertThat(Origins.isInJdbcCall(new Origin("event loop", List.of(STACK[0]), false, null, service))).isFalse();
+        assertThat(Origins.isInJdbcCall(new Origin("event loop", List.of(STACK[0]), false, null, service)))
+                .isFalse();
     }
 }
