@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.cause;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
@@ -15,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -71,7 +71,7 @@ public final class CallSites {
             site++;
         }
         Set<List<StackTraceElement>> commits =
-                transaction.stream().filter(Call::isCommit).map(Call::stack).collect(Collectors.toSet());
+                transaction.stream().filter(Call::isCommit).map(Call::stack).collect(ImmutableSet.toImmutableSet());
         List<List<StackTraceElement>> others = transaction.stream()
                 .map(Call::stack)
                 .filter(other -> !other.isEmpty() && !commits.contains(other))
