@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
 import searching.Launches;
 
 /** Counts the starts of a service until its test has a verdict. */
@@ -233,6 +236,21 @@ class FirstRunTest {
         System.setProperty(IS_FIXED, "true");
         assertThat(SAMPLES.failures("race", plan)).isEmpty();
         assertThat(takeConsole()).containsOnlyOnce(BOOTED);
+    }
+
+    /** Such a plan was saved in a warm JVM, and the first start of a large service can have another hash. */
+    @Test
+    void plan_without_the_knob_of_the_first_run_keeps_its_warm_up(@TempDir Path folder) throws IOException {
+        String text = "ariadne-plan 1\nscenario sim\nseed 1\nknob workload.request-races true\nend\n";
+        Path plan = Files.writeString(folder.resolve("old.plan"), text);
+        SAMPLES.report("race", "plan=" + plan, "shrink=0"); // saves the effects
+        takeConsole();
+
+        SAMPLES.report("race", "plan=" + plan, "shrink=0");
+        String replay = takeConsole();
+        assertThat(replay.substring(0, replay.indexOf("Wrong data")).lines())
+                .filteredOn(BOOTED::equals)
+                .hasSize(2);
     }
 
     @Test

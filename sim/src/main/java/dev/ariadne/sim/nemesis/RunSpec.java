@@ -377,9 +377,9 @@ public record RunSpec(Plan given, Branch branch) {
         return Boolean.parseBoolean(given.knob(Knob.REQUEST_RACES));
     }
 
-    /** Returns whether the plan of a finished run belongs to a test that checks its effects. */
-    public static boolean checksEffects(Plan plan) {
-        return plan.has(Knob.REQUEST_RACES);
+    /** Returns whether a saved plan belongs to a test that checks its effects. A plan of version 0.6 does not count, because its hash needs a warm-up. */
+    public static boolean replaysWithoutWarmUp(Plan plan) {
+        return plan.has(Knob.LEARNING_BEFORE_RACES);
     }
 
     public boolean racesIfChecked() {

@@ -232,7 +232,7 @@ public final class TestParts {
 
         ReplayDebugger debugger = new ReplayDebugger(runner, options);
         Supplier<TracedRun> run = () -> debugger.watch(() -> TracedRun.saved(runner, seed, plan, stem));
-        Warmed<TracedRun> runs = plan != null && RunSpec.checksEffects(plan) && !debugger.isRequested()
+        Warmed<TracedRun> runs = plan != null && RunSpec.replaysWithoutWarmUp(plan) && !debugger.isRequested()
                 ? new Warmed<>(null, withoutWarmUp(run))
                 : warmed(seed, plan, run);
         TracedRun traced = runs.later();

@@ -103,7 +103,9 @@ public final class CheckedLoad {
 
     /** Returns whether a run learns the effects itself, so that its races need only one start of the service. */
     public static boolean learnsEffects(Harness harness) {
-        return harness.choosesRaces() && harness.chooses(Knob.LEARNING_BEFORE_RACES);
+        boolean mayLearn = harness.chooses(
+                Knob.LEARNING_BEFORE_RACES); // a plan with faults needs this knob too, to replay without a warm-up
+        return harness.choosesRaces() && mayLearn;
     }
 
     /** If the effects cannot be learned in this run, the learning run decides, because its restart may explain a difference. */
