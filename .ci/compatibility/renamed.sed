@@ -10,3 +10,5 @@ s/\.newFinding\(\)/.newFinding(false)/
 /^package /!s/\bariadne\.sim\.(advice|summary)\./ariadne.sim.suite.\1./
 s/\.alarms\(\)\.newFinding\(/.alarms().verdict().newFinding(/
 s/\.alarms\(\)\.beStrict\(\)/.alarms().enter(dev.ariadne.sim.check.Policy.Mode.STRICT)/
+s/\bEpisodePlan\.KNOB\b/"episodes"/
+s/List\.of\(Kind\.BACKLOG, Kind\.UNTESTED_LIMIT, Kind\.SHARED_VARIABLE\)/List.<Kind>of()/

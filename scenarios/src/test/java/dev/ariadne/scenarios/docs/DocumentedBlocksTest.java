@@ -202,6 +202,7 @@ class DocumentedBlocksTest {
                     database-service.md | Wrong data | example
                     effects.md |  | example
                     findings.md | finding CartTest | example
+                    reports.md | update ticket | example
                     http-scripts.md |  | example
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))
