@@ -44,7 +44,7 @@ public record Costs(
         return ownBoot() >= COSTLY_BOOT;
     }
 
-    /** Returns whether a restart costs so much that the search should first try the faults that need none. */
+    /** Returns whether the boot is very costly. The search then begins with the faults that need no restart. */
     public boolean isVeryCostly() {
         return ownBoot() >= VERY_COSTLY_BOOT;
     }
