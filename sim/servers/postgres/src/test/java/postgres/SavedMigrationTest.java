@@ -78,7 +78,8 @@ class SavedMigrationTest {
     private Map<Path, Object> savedResults() throws IOException {
         Map<Path, Object> times = new TreeMap<>();
         try (Stream<Path> files = Files.list(cache.resolve("rewritten/0000000000000001"))) {
-            for (Path index : files.filter(file -> file.toString().endsWith("-0")).toList()) {
+            for (Path index :
+                    files.filter(file -> file.toString().endsWith("-0")).toList()) {
                 times.put(index, Files.getLastModifiedTime(index));
             }
         }

@@ -54,7 +54,9 @@ final class StopRule {
         runs++;
         hasOnlySetupFailures &= failure != null && failure.runs() == runs && failsInSetup(ended, failure);
         // The first run of a check of effects has already repeated its operation for a minute.
-        if (hasOnlySetupFailures && !keepsGoing && (runs == SETUP_FAILURES_MAX || (run.hasRacedRequests() && isMisuse(failure)))) {
+        if (hasOnlySetupFailures
+                && !keepsGoing
+                && (runs == SETUP_FAILURES_MAX || (run.hasRacedRequests() && isMisuse(failure)))) {
             failuresLeft = 0;
         }
         boolean repeats = failure != null && failure.runs() > 1;
@@ -73,7 +75,8 @@ final class StopRule {
 
     private static boolean failsInSetup(Ended run, Finding failure) {
         boolean followsFault = failure.first.followsFault();
-        return Simulator.of(run.sim()).progress().hasFailedInSetup(followsFault) || (isMisuse(failure) && !followsFault);
+        return Simulator.of(run.sim()).progress().hasFailedInSetup(followsFault)
+                || (isMisuse(failure) && !followsFault);
     }
 
     private static boolean isMisuse(@Nullable Finding failure) {

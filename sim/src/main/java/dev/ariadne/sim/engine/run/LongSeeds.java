@@ -99,7 +99,9 @@ final class LongSeeds {
 
         private String describe() {
             Simulator run = Simulator.of(sim);
-            String kind = run.isLearningRun() ? LEARNING : purpose.isEmpty() && run.racesRequests() ? SeedRunner.RACES : purpose;
+            String kind = run.isLearningRun()
+                    ? LEARNING
+                    : purpose.isEmpty() && run.racesRequests() ? SeedRunner.RACES : purpose;
             String text = Stream.concat(Stream.of(kind), run.progress().phase().map(Object::toString).stream())
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining(": "));

@@ -68,7 +68,8 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
         }
         try {
             if (isInOrder) {
-                runner.sendInOrder(operation.id, attempt.step, response -> record(request, response, operation, attempt));
+                runner.sendInOrder(
+                        operation.id, attempt.step, response -> record(request, response, operation, attempt));
                 return;
             }
             Response response = runner.sendOutOfOrder(operation.id, attempt.step);
