@@ -33,9 +33,14 @@ public final class EffectsCheck {
     /**
      * The verdict of a run.
      *
+     * @param questions the differences that a correct service can have too. Each is a finding that its evidence identifies.
      * @param doubts the warning for each step with an unusual status, or with data that may be wrong
      */
-    public record Result(List<Difference> differences, Map<Integer, String> doubts, EffectsSummary summary) {}
+    public record Result(
+            List<Difference> differences,
+            List<Difference> questions,
+            Map<Integer, String> doubts,
+            EffectsSummary summary) {}
 
     /**
      * Runs the first operations, which must precede all faults.
@@ -176,6 +181,7 @@ public final class EffectsCheck {
                         (one, other) -> one + "\n" + other));
         return new Result(
                 new Differences(specification, comparison, operations).all(),
+                List.of(),
                 doubts,
                 EffectsSummary.of(specification, operations, comparison.excuses, observer.reader.usedIgnores));
     }

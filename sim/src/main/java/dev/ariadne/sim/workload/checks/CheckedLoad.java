@@ -199,18 +199,20 @@ public final class CheckedLoad {
             harness.announce(List.of("The data is right after "
                     + Quantities.count(result.summary().races(), "race") + " between requests."));
         }
-        for (Difference difference : result.differences()) {
-            harness.world().trace().attach(difference.data());
-            Alarm alarm = new Alarm(difference.data().detail(), stackOf(difference.step()), null);
-            harness.alarms()
-                    .report(new Observation.OfCheck(
-                            GenericCheck.WRONG_DATA,
-                            difference.evidence().attachTo(alarm.identifiedBy(difference.identity())),
-                            Observation.Certainty.INDEPENDENT));
-        }
+        result.differences().forEach(each -> report(GenericCheck.WRONG_DATA, each, Observation.Certainty.INDEPENDENT));
         result.doubts()
                 .forEach((step, doubt) -> harness.alarms()
                         .report(Observation.doubtful(GenericCheck.WRONG_DATA, doubt, stackOf(step), null)));
+        result.questions().forEach(each -> report(GenericCheck.DOUBTFUL_DATA, each, Observation.Certainty.QUESTION));
+    }
+
+    private void report(GenericCheck kind, Difference difference, Observation.Certainty certainty) {
+        load.harness().world().trace().attach(difference.data());
+        Alarm alarm = new Alarm(difference.data().detail(), stackOf(difference.step()), null)
+                .identifiedBy(difference.identity());
+        load.harness()
+                .alarms()
+                .report(new Observation.OfCheck(kind, difference.evidence().attachTo(alarm), certainty));
     }
 
     private StackTraceElement[] stackOf(int step) {
