@@ -3,9 +3,12 @@ package workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
@@ -14,20 +17,26 @@ import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpScript;
+import dev.ariadne.sim.workload.Workload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +45,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import searching.Launches;
 
 /** Counts the starts of a service until its test has a verdict. */
@@ -43,6 +54,7 @@ import searching.Launches;
 class FirstRunTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String IS_FIXED = "first-run.fixed";
+    private static final String STATUS = "first-run.status";
     private static final String BOOTED = "The shop has booted.";
 
     private final ByteArrayOutputStream console = new ByteArrayOutputStream();
@@ -50,9 +62,12 @@ class FirstRunTest {
 
     static final class Shop {
         private final List<Map<String, String>> charges = new CopyOnWriteArrayList<>();
-        private final boolean isFixed = Boolean.getBoolean(IS_FIXED);
+        private boolean isFixed = Boolean.getBoolean(IS_FIXED);
         private int boots;
         private int stock = Integer.MAX_VALUE;
+
+        /** The status of a charge that exceeds the stock, and therefore has no effect. */
+        private int statusIfSoldOut = 409;
 
         void serve() throws Exception {
             boots++;
@@ -70,7 +85,7 @@ class FirstRunTest {
                     Map.of("customer", exchange.getRequestURI().getPath().substring("/charges/".length()));
             String method = exchange.getRequestMethod();
             if (charges.size() >= stock) {
-                respond(exchange, 409, "sold out");
+                respond(exchange, statusIfSoldOut, "sold out");
                 return;
             }
             if (method.equals("POST") || (method.equals("PUT") && !charges.contains(row))) {
@@ -139,8 +154,8 @@ class FirstRunTest {
             return sim.server("shop", shop::serve).readyOnPort(8080);
         }
 
-        private void checkEffects(Sim sim, HttpScript requests) {
-            sim.workload("user", requests)
+        private Workload checkEffects(Sim sim, HttpScript requests) {
+            return sim.workload("user", requests)
                     .threads(1)
                     .checkingEffects()
                     .observing(() -> List.of(Table.of("charge", shop.charges)));
@@ -161,6 +176,45 @@ class FirstRunTest {
         void small_stock(Sim sim) {
             shop.stock = 10;
             run(sim, script.put("/charges/{id}", "{}"));
+        }
+
+        /** Each run's stock suffices for the learning or for the races, but not for both. */
+        @SimTest(seeds = 1)
+        void tight_stock(Sim sim) {
+            shop.isFixed = true;
+            shop.stock = 50;
+            shop.statusIfSoldOut = Integer.getInteger(STATUS);
+            start(sim);
+            checkEffects(sim, script.put("/charges/{id}", "{}").expectStatus(200))
+                    .every(Duration.ofSeconds(5));
+            sim.run();
+        }
+
+        /** The first run has the first seed, so only a later run with races can find this bug. */
+        @SimTest(from = 1, seeds = 17)
+        void race_of_second_seed(Sim sim) {
+            shop.isFixed = sim.seed() != 2;
+            run(sim, script.put("/charges/{id}", "{}"));
+        }
+
+        /** Two overlapping calls leave right rows, but make every call after the races store another amount. */
+        @SimTest(seeds = 30)
+        void race_that_corrupts_later_operations(Sim sim) {
+            Set<String> running = new HashSet<>();
+            Map<String, Map<String, String>> rows = new LinkedHashMap<>();
+            AtomicInteger overlaps = new AtomicInteger();
+            start(sim);
+            sim.workload("user", id -> {
+                        String amount = overlaps.get() >= 32 ? "0" : "20";
+                        rows.putIfAbsent(id, Map.of("customer", id, "amount", amount));
+                        overlaps.addAndGet(running.add(id) ? 0 : 1);
+                        Thread.sleep(100);
+                        running.remove(id);
+                    })
+                    .threads(1)
+                    .checkingEffects()
+                    .observing(() -> List.of(Table.of("charge", List.copyOf(rows.values()))));
+            sim.run();
         }
 
         @SimTest(seeds = 30)
@@ -204,7 +258,13 @@ class FirstRunTest {
     }
 
     @BeforeEach
-    void captureConsole() {
+    void forgetEarlierJobsAndCaptureConsole() throws IOException {
+        for (Method test : Samples.class.getDeclaredMethods()) {
+            Path saved = Path.of("target", "sim", ReplayLine.nameOf(Samples.class) + "." + test.getName(), "effects");
+            if (Files.exists(saved)) {
+                MoreFiles.deleteRecursively(saved, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
+        }
         System.setOut(new PrintStream(console, true, StandardCharsets.UTF_8));
     }
 
@@ -212,6 +272,7 @@ class FirstRunTest {
     void restore() {
         System.setOut(original);
         System.clearProperty(IS_FIXED);
+        System.clearProperty(STATUS);
     }
 
     private String takeConsole() {
@@ -285,6 +346,47 @@ class FirstRunTest {
 
         assertThat(SAMPLES.failures("race", "seeds=1")).isEmpty();
         assertThat(takeConsole()).contains("The data is right after 32 races").doesNotContain("time limit");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"409", "200"})
+    void first_run_that_uses_up_the_stock_does_not_fail_the_test(String statusIfSoldOut) {
+        System.setProperty(STATUS, statusIfSoldOut);
+
+        assertThat(SAMPLES.failures("tight_stock")).isEmpty();
+        assertThat(takeConsole()).contains("32 races");
+    }
+
+    @Test
+    void operations_after_the_races_are_checked_too() {
+        assertThat(SAMPLES.report("race_that_corrupts_later_operations", "failures=1", "shrink=0"))
+                .contains("Wrong data", "amount");
+    }
+
+    @Test
+    void race_that_a_later_run_finds_also_replays_with_one_start_after_an_edit() {
+        String report = SAMPLES.report("race_of_second_seed", "failures=1", "shrink=0");
+        takeConsole();
+
+        System.setProperty(STATUS, "an edit");
+        String plan = "plan=" + find("-Dsim.plan=([^\\s']+)", report);
+        assertThat(SAMPLES.report("race_of_second_seed", plan, "shrink=0")).contains(find("(hash \\w+)", report));
+        assertThat(takeConsole()).containsOnlyOnce(BOOTED);
+    }
+
+    @Test
+    void second_job_omits_the_first_run_only_if_that_run_has_passed_with_the_same_code() {
+        System.setProperty(IS_FIXED, "true");
+        assertThat(SAMPLES.failures("race", "seeds=1")).isEmpty();
+        assertThat(takeConsole()).contains("The first operation of user");
+        assertThat(SAMPLES.failures("race", "seeds=1")).isEmpty();
+        assertThat(takeConsole()).contains("was omitted", "32 races").doesNotContain("The first operation of user");
+
+        System.clearProperty(IS_FIXED);
+        for (int job = 0; job < 2; job++) {
+            SAMPLES.report("race", "failures=1", "shrink=0");
+            assertThat(takeConsole()).contains("The first operation of user");
+        }
     }
 
     @Test

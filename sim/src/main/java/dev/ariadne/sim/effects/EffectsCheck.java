@@ -124,6 +124,23 @@ public final class EffectsCheck {
         return resultOf(comparison, operations);
     }
 
+    /** Returns whether a further operation still has the learned effects. It does not, for example, if a stock is used up. */
+    public boolean behavesAsLearned() {
+        Counts before = observer.snapshot().common();
+        Operation control = service.newOperation();
+        // A later request could undo the first one, as a deletion does.
+        for (int step : Orders.upTo(specification.settings.requests().size())) {
+            if (service.advance(control, List.of(step)).isPresent()) {
+                return false;
+            }
+            service.idle(specification.learned.delay.multipliedBy(2).plus(specification.learned.commonWait));
+            if (!new Comparison(specification, List.of(control), observer.snapshot(), before).isClean()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private Comparison awaitCleanData(List<Operation> operations, Duration limit) {
         Duration waited = Duration.ZERO;
         while (true) {

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.workload.load.Phase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -18,6 +20,9 @@ public final class RunProgress {
 
     /** Whether the operation of a workload fails even without faults. */
     boolean hasUselessOperation;
+
+    /** The conditions of {@link #isInconclusive}. */
+    final List<BooleanSupplier> doubts = new ArrayList<>();
 
     /** The thread of the run must call this constructor. */
     RunProgress() {}
@@ -43,6 +48,11 @@ public final class RunProgress {
 
     void announce(List<String> lines) {
         announcements.accept(lines);
+    }
+
+    /** Returns whether the run has learned the effects of its requests itself, and its service has then stopped behaving as learned. */
+    public boolean isInconclusive() {
+        return doubts.stream().anyMatch(BooleanSupplier::getAsBoolean);
     }
 
     void beginSetup() {

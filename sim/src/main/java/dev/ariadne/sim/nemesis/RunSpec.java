@@ -80,9 +80,9 @@ public record RunSpec(Plan given, Branch branch) {
         return withoutFaults(seed).with(Knob.DENSE_RUN, style.label());
     }
 
-    /** Returns the run of a seed in which the requests for one entity race. */
+    /** Returns the run of a seed in which the requests for one entity race. It uses the effects of the learning run. */
     public static RunSpec withRaces(long seed) {
-        return withoutFaults(seed).racing();
+        return withoutFaults(seed).racing().with(Knob.LEARNING_BEFORE_RACES, "false");
     }
 
     /** Returns the run that has only the seed, the reseeds and the variations of a plan, for a scenario that injects the plan's faults itself. */
@@ -255,6 +255,11 @@ public record RunSpec(Plan given, Branch branch) {
     /** Returns a run that is {@link #racing} if it reaches such a workload before any fault, and that equals this run otherwise. */
     public RunSpec racingIfChecked() {
         return with(Knob.REQUEST_RACES, IF_CHECKED);
+    }
+
+    /** Returns this run of {@link #withRaces}, but learning the effects itself. */
+    public RunSpec learningBeforeRaces() {
+        return with(Knob.LEARNING_BEFORE_RACES, "true");
     }
 
     public RunSpec withRaceDetector() {

@@ -109,7 +109,7 @@ final class WorkloadRun {
 
     /** Checks the data at the end of the load. A service that has not recovered cannot have completed its work. */
     void checkFinally() {
-        if (effects != null && load().isBroken() && !CheckedLoad.learnsEffects(harness)) {
+        if (effects != null && load().isBroken()) {
             load().reportGap(
                             "effects",
                             "The effects of " + workload.name + " were not checked in a run that did not recover");

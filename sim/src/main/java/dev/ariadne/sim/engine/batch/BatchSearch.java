@@ -5,9 +5,12 @@ import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
+import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.run.RunResult.Failed;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Runner;
@@ -20,6 +23,7 @@ import dev.ariadne.sim.engine.search.source.SavedFindings;
 import dev.ariadne.sim.engine.search.source.Scheduler;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.LinkedHashSet;
@@ -55,6 +59,7 @@ final class BatchSearch {
     private final SweepProgress resumed;
     private final Sources sources;
     private final Search search;
+    private final EffectsFiles effectsFiles;
     private final Omissions omissions = new Omissions();
 
     /** Null unless the batch has a sweep and saves its progress. */
@@ -73,6 +78,7 @@ final class BatchSearch {
         options = batch.options;
         selection = batch.selection;
         time = batch.time;
+        effectsFiles = new EffectsFiles(runner, options);
         reports = batch.reports;
         this.onFailure = onFailure;
         Findings findings = new Findings(batch.acceptance, runner.rules().policy());
@@ -115,17 +121,25 @@ final class BatchSearch {
 
     /**
      * The warm-up is the first run of the search. If the test checks its effects, that run has races between requests instead of faults, because they
-     * find the most bugs for one start of the service. The search then begins with a second warm-up.
+     * find the most bugs for one start of the service. The search then begins with a second warm-up. The first run also learns the effects, so
+     * later jobs omit it once it has passed with the same code.
      */
     private void warmUp(RunSpec first) {
         boolean mayRace = first.picksSettings() && !first.isHarsh() && runner.isUsersTest();
-        warmUp(mayRace ? first.racingIfChecked() : first, run -> {
-            if (run.hasRacedRequests()) {
-                addFirstRaces(first.racing(), run);
-            } else {
-                deliver(first, run);
-            }
-        });
+        if (mayRace && effectsFiles.hasPassedFirstRun()) {
+            sources.races.followFirstRun();
+            omissions.add(first.racing());
+            results.remarks.add(
+                    "The first run, with its races, was omitted, because it has passed with the same code.");
+        } else {
+            warmUp(mayRace ? first.racingIfChecked() : first, run -> {
+                if (run.hasRacedRequests()) {
+                    addFirstRaces(first.racing(), run);
+                } else {
+                    deliver(first, run);
+                }
+            });
+        }
         if (results.warmUp == null && !isStopped && !(hasResult && time.isUp())) {
             warmUp(first, run -> deliver(first, run));
         }
@@ -159,19 +173,54 @@ final class BatchSearch {
         }
     }
 
+    /** An inconclusive run does not count. The search then begins with races that use the learning run, and therefore have the whole stock. */
     private void addFirstRaces(RunSpec spec, RunResult run) {
         Acceptance acceptance = results.findings.acceptance;
         RunResult complete = acceptance
                 .revise(spec, run)
                 .map(revised -> acceptance.run(runner, revised, sources::newTrace))
                 .orElse(run);
-        sources.races.precededBy(spec, complete);
+        if (run.isInconclusive() || complete.isInconclusive()) {
+            return;
+        } else if (run instanceof Ended ended
+                && run.hasPassed()
+                && Occurrence.allOf(run).isEmpty()) {
+            effectsFiles.savePassedFirstRun(Simulator.of(ended.sim()).inputs());
+        }
+        sources.races.followFirstRun();
+        sources.races.ended(spec, complete);
         omissions.add(spec);
-        add(spec, complete, /* isAdditional= */ true);
-        Runnable followUp = reports.followUpOf(complete);
+        addAndReport(spec, complete);
+    }
+
+    /** Adds a run that the search has not chosen. */
+    private void addAndReport(RunSpec spec, RunResult run) {
+        add(spec, run, /* isAdditional= */ true);
+        Runnable followUp = reports.followUpOf(run);
         if (!isStopped && followUp != null) {
             followUp.run();
         }
+    }
+
+    /**
+     * Adds a new failure of a run with races as that of a run that learns the effects itself, if that run has the same failure. Its replay needs
+     * one start of the service, even after an edit.
+     */
+    private boolean addWithOwnLearning(RunSpec spec, RunResult run) {
+        if (!(run instanceof Failed failed) || time.isUp()) {
+            return false;
+        }
+        FindingId id = FindingId.of(failed.failure());
+        if (results.findings.all().stream().anyMatch(finding -> finding.id.equals(id))) {
+            return false;
+        }
+        RunSpec learning = spec.learningBeforeRaces();
+        RunResult other = results.findings.acceptance.run(runner, learning, sources::newTrace);
+        if (other instanceof Failed again && !again.isInconclusive() && id.equals(FindingId.of(again.failure()))) {
+            addAndReport(learning, again);
+            return true;
+        }
+        return false;
     }
 
     /** Records a run, and returns whether the search continues. */
@@ -182,7 +231,7 @@ final class BatchSearch {
             results.remarks.add("warning: The failing plan of seed " + run.seed()
                     + " from an earlier job was dropped, because the test now permits fewer faults. To replay it: "
                     + runner.command(run, null));
-        } else {
+        } else if (!source.equals(sources.races) || !addWithOwnLearning(spec, run)) {
             add(spec, run, source.isAdditional());
         }
         return !isStopped && !runner.needsIsolation();

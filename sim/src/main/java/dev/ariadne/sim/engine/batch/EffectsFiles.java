@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -38,6 +39,8 @@ final class EffectsFiles implements SavedEffects {
             ObjectInputFilter.Config.createFilter(Learned.class.getPackageName() + ".*;"
                     + ImmutableList.class.getPackageName() + ".*;java.lang.*;java.math.*;java.time.*;java.util.*;!*");
 
+    private static final String FIRST_RUN = "first run";
+
     private final Runner runner;
     private final Options options;
     private final long startMillis = System.currentTimeMillis();
@@ -47,8 +50,21 @@ final class EffectsFiles implements SavedEffects {
         this.options = options;
     }
 
+    /** Returns whether the run that learns and races has ended without any finding in an earlier job. */
+    boolean hasPassedFirstRun() {
+        return read(FIRST_RUN, Boolean.class).isPresent();
+    }
+
+    void savePassedFirstRun(Set<RealInput> inputs) {
+        save(FIRST_RUN, true, inputs);
+    }
+
     @Override
     public Optional<Learned> read(String name) {
+        return read(name, Learned.class);
+    }
+
+    private <T> Optional<T> read(String name, Class<T> type) {
         try {
             // The checksum of the compressed format detects a corrupt file.
             byte[] bytes =
@@ -59,14 +75,20 @@ final class EffectsFiles implements SavedEffects {
             for (int left = in.readInt(); left > 0; left--) {
                 inputs.add(new RealInput(Extent.valueOf(in.readUTF()), Path.of(in.readUTF())));
             }
-            return in.readUTF().equals(keyOf(name, inputs)) ? Optional.of((Learned) in.readObject()) : Optional.empty();
+            return in.readUTF().equals(keyOf(name, inputs))
+                    ? Optional.of(type.cast(in.readObject()))
+                    : Optional.empty();
         } catch (IOException | ClassNotFoundException | IllegalArgumentException missingOrUnusable) {
             return Optional.empty();
         }
     }
 
     @Override
-    public void write(String name, Learned learned, Set<RealInput> ofRun) {
+    public void write(String name, Learned learned, Set<RealInput> inputs) {
+        save(name, learned, inputs);
+    }
+
+    private void save(String name, Serializable value, Set<RealInput> ofRun) {
         try {
             List<RealInput> inputs = Stream.concat(
                             ofRun.stream(),
@@ -84,7 +106,7 @@ final class EffectsFiles implements SavedEffects {
                     out.writeUTF(input.path().toString());
                 }
                 out.writeUTF(key);
-                out.writeObject(learned);
+                out.writeObject(value);
             }
             OutputFolder.writeAtomically(fileOf(name), bytes.toByteArray());
         } catch (IOException | InvalidPathException e) {

@@ -177,6 +177,11 @@ public sealed interface RunResult {
         return this instanceof Ended run && Simulator.of(run.sim()).racesRequests();
     }
 
+    /** See {@link dev.ariadne.sim.harness.RunProgress#isInconclusive}. */
+    default boolean isInconclusive() {
+        return this instanceof Ended run && Simulator.of(run.sim()).progress().isInconclusive();
+    }
+
     /** See {@link Costs#isCostly}. */
     default boolean isCostly() {
         return this instanceof Ended run && Simulator.of(run.sim()).costs().isCostly();

@@ -44,8 +44,8 @@ public final class CheckedLoad {
     private final Map<String, Operation> operations = new LinkedHashMap<>();
     private final Draws draws;
 
-    /** Whether the data has been checked. The races of a run that has learned the effects itself are checked before the load starts. */
-    private boolean isFinished;
+    /** Whether a check has found wrong data, which any later check would only find again. */
+    private boolean hasWrongData;
 
     private CheckedLoad(Load load, LoadService service, EffectsCheck check, Throwable declaration) {
         this.load = load;
@@ -117,7 +117,9 @@ public final class CheckedLoad {
         harness.announce(lines);
         harness.enter(new Phase("learning", 0));
         try {
-            return harness.asReference(() -> Learner.learnForRaces(settings, service));
+            EffectsCheck check = harness.asReference(() -> Learner.learnForRaces(settings, service));
+            harness.inconclusiveIf(service::hasFailingStep);
+            return check;
         } catch (IllegalStateException impossible) {
             // The learning run follows.
         } finally {
@@ -126,6 +128,7 @@ public final class CheckedLoad {
         // Its failure names the cause, such as a stock that is used up. Further operations in this run would fail
         // without naming it.
         Learned learned = ofLearningRun.get();
+        harness.inconclusiveIf(() -> true);
         return new EffectsCheck(settings, service, () -> learned);
     }
 
@@ -172,19 +175,27 @@ public final class CheckedLoad {
                 && operation.tail.stream().anyMatch(attempt -> !attempt.isAcknowledged() && check.isKnown(attempt));
     }
 
+    /** A run that has learned the effects itself checks its races at once, so that their verdict does not wait for the load. */
     public void race() {
         new RequestRaces(load, service).run().forEach(operation -> operations.put(operation.id, operation));
         if (learnsEffects(load.harness())) {
-            finish();
+            EffectsCheck.Result result = checkData();
+            if (!hasWrongData) {
+                load.harness()
+                        .announce(List.of("The data is right after "
+                                + Quantities.count(result.summary().races(), "race") + " between requests."));
+            }
         }
     }
 
-    /** Only the test's thread may call this, while the load is not running. Only the first call has an effect. */
+    /** Only the test's thread may call this, while the load is not running. */
     public void finish() {
-        if (isFinished) {
-            return;
+        if (!hasWrongData) {
+            checkData();
         }
-        isFinished = true;
+    }
+
+    private EffectsCheck.Result checkData() {
         Harness harness = load.harness();
         harness.enter(Phase.of("check of the data"));
         checkState(
@@ -194,16 +205,17 @@ public final class CheckedLoad {
                 OPERATIONS_MAX);
         EffectsCheck.Result result =
                 check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
-        harness.effectsChecked(result);
-        if (result.differences().isEmpty()) {
-            harness.announce(List.of("The data is right after "
-                    + Quantities.count(result.summary().races(), "race") + " between requests."));
+        harness.effectsChecked(check, result);
+        hasWrongData = !result.differences().isEmpty();
+        if (hasWrongData && learnsEffects(harness) && !check.behavesAsLearned()) {
+            harness.inconclusiveIf(() -> true);
         }
         result.differences().forEach(each -> report(GenericCheck.WRONG_DATA, each, Observation.Certainty.INDEPENDENT));
         result.doubts()
                 .forEach((step, doubt) -> harness.alarms()
                         .report(Observation.doubtful(GenericCheck.WRONG_DATA, doubt, stackOf(step), null)));
         result.questions().forEach(each -> report(GenericCheck.DOUBTFUL_DATA, each, Observation.Certainty.QUESTION));
+        return result;
     }
 
     private void report(GenericCheck kind, Difference difference, Observation.Certainty certainty) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -38,6 +39,9 @@ final class LoadService implements Service {
 
     /** Selects the operations whose failed assertions count. None does while the service is being learned. */
     private Predicate<Operation> countsAssertion = any -> false;
+
+    /** The steps whose latest attempt in the script's order has failed. */
+    private final Set<Integer> failingSteps = new TreeSet<>();
 
     private int running;
 
@@ -65,6 +69,10 @@ final class LoadService implements Service {
 
     void countAssertionsOf(Predicate<Operation> operations) {
         countsAssertion = operations;
+    }
+
+    boolean hasFailingStep() {
+        return !failingSteps.isEmpty();
     }
 
     @Override
@@ -103,6 +111,11 @@ final class LoadService implements Service {
                         .count();
                 if (attempt.isAcknowledged() && steps == requests.size()) {
                     completed.add(operation.id);
+                }
+                if (isInOrder && attempt.isAcknowledged()) {
+                    failingSteps.remove(step);
+                } else if (isInOrder) {
+                    failingSteps.add(step);
                 }
             });
         }

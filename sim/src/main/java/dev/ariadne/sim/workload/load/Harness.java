@@ -35,7 +35,11 @@ public interface Harness {
     /** Returns the stores of the test's databases, brokers and stubs. */
     Map<String, DataStore> stores();
 
-    void effectsChecked(EffectsCheck.Result result);
+    /** Replaces any earlier result of the same check. */
+    void effectsChecked(EffectsCheck check, EffectsCheck.Result result);
+
+    /** Sets the condition under which the verdict of this run does not count, because its own learning may have used up a stock. */
+    void inconclusiveIf(BooleanSupplier condition);
 
     /** Advances simulated time. */
     void idle(Duration time);

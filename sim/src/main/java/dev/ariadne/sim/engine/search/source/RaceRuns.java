@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.search.source;
 
+import com.google.common.primitives.Ints;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
@@ -15,6 +16,7 @@ public final class RaceRuns implements Scheduler.Source {
     private final SeedSupply seeds;
     private boolean hasResult;
     private boolean checksEffects;
+    private boolean followsFirstRun;
     private int proposed;
     private int newFindings;
 
@@ -24,7 +26,7 @@ public final class RaceRuns implements Scheduler.Source {
 
     @Override
     public double weight() {
-        return checksEffects && proposed == 0 ? FIRST : 1;
+        return checksEffects && proposed == 0 && !followsFirstRun ? FIRST : 1;
     }
 
     @Override
@@ -40,8 +42,8 @@ public final class RaceRuns implements Scheduler.Source {
     @Override
     public Optional<RunSpec> next() {
         // A finding can hide another one in the same requests.
-        int due = Math.min(seeds.all.size(), 1 + seeds.used() / SEEDS_PER_RUN + newFindings);
-        return checksEffects && proposed < due
+        int due = (followsFirstRun ? 0 : 1) + seeds.used() / SEEDS_PER_RUN + newFindings;
+        return checksEffects && proposed < Ints.constrainToRange(due, seeds.hasNext() ? 0 : 1, seeds.all.size())
                 ? Optional.of(RunSpec.withRaces(seeds.all.get(proposed++)))
                 : Optional.empty();
     }
@@ -60,10 +62,11 @@ public final class RaceRuns implements Scheduler.Source {
         }
     }
 
-    /** Counts a run with races that has preceded the search. */
-    public void precededBy(RunSpec spec, RunResult run) {
-        proposed++;
-        ended(spec, run);
+    /** Postpones the runs of this source, because the test's first run has had races, in this job or in an earlier one. */
+    public void followFirstRun() {
+        followsFirstRun = true;
+        hasResult = true;
+        checksEffects = true;
     }
 
     /** Returns whether the test needs a run with races. */
