@@ -8,10 +8,12 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.stub.HttpStub;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 
 class HttpStubTest {
     static String send(String method, String path, String key) throws IOException {
@@ -57,6 +59,33 @@ class HttpStubTest {
         assertThat(sim.call(() -> send("POST", "/cards/1/charges?n=1", "b")))
                 .hasSize(36)
                 .isNotEqualTo(first);
+    }
+
+    @SimTest(seeds = 1)
+    void stub_sends_headers_and_records_requests_without_effects(Sim sim) {
+        HttpStub provider = HttpStub.on(sim, "provider")
+                .respond("POST", "/token", 200, "ok")
+                .withoutEffects()
+                .respond("POST", "/charges", 201, "{uuid}")
+                .withHeader("Location", "/charges/{uuid}")
+                .withHeader("content-type", "text/xml");
+        List<String> response = sim.call(() -> {
+            send("POST", "/token?scope=all", "a");
+            var connection = (HttpURLConnection)
+                    URI.create("http://provider/charges").toURL().openConnection();
+            connection.setDoOutput(true);
+            try (OutputStream out = new GZIPOutputStream(connection.getOutputStream())) {
+                out.write("amount=5".getBytes(UTF_8));
+            }
+            String id = new String(connection.getInputStream().readAllBytes(), UTF_8);
+            return List.of(connection.getHeaderField("Location").replace(id, "ID"), connection.getContentType());
+        });
+        assertThat(response).containsExactly("/charges/ID", "text/xml");
+        assertThat(provider.requests())
+                .map(each ->
+                        each.method() + " " + each.path() + " " + each.headers().get("KEY") + " " + each.body())
+                .containsExactly("POST /token?scope=all a ", "POST /charges null amount=5");
+        assertThat(rows(sim)).map(row -> row.get("body")).containsExactly("amount=5");
     }
 
     @SimTest(seeds = 1)

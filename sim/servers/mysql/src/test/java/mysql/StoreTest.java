@@ -46,6 +46,11 @@ class StoreTest extends NeedsMySql {
                         "shop.Order[key]{}[{key=9}, {key=10, t=große}]");
         db.execute("alter table item add c int; insert into item values (9, 1, 2)");
         assertThat(tables(sim)).contains("item[b, a]{a=shop.Order}[{a=9, b=1, c=2}]");
+        db.execute("create table shop.part (x int, y int, foreign key (y, x) references app.item (b, a))");
+        assertThat(Simulator.of(sim).stores().get("db").tables().stream()
+                        .flatMap(table -> table.foreignKeys().stream()))
+                .map(key -> key.columns() + key.table() + key.targets())
+                .containsExactly("[y, x]item[b, a]");
     }
 
     public static final class Shop {

@@ -6,6 +6,9 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.postgres.Postgres;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.time.Duration;
 import java.util.List;
 
 /** Tests the tables that the check of effects receives. */
@@ -47,5 +50,48 @@ class StoreTest {
         sim.awaitReady();
         db.execute("delete from item");
         assertThat(tables(sim, "db")).contains("item[z, a]{a=shop.Order}[]");
+    }
+
+    @SimTest(seeds = 1)
+    void all_kinds_of_foreign_keys_are_read(Sim sim) {
+        Postgres.on(sim, "db").execute("""
+                create schema shop;
+                create table shop.purchase (tenant int, id int, primary key (tenant, id)) partition by list (tenant);
+                create table part partition of shop.purchase for values in (1);
+                create table item (id int primary key, code text unique, next text references item (code), previous int references item,
+                    t int, p int, q int, foreign key (p, t) references shop.purchase (id, tenant), foreign key (t, q) references part)""");
+        assertThat(Simulator.of(sim).stores().get("db").tables().get(0).foreignKeys())
+                .map(key -> key.columns() + key.table() + key.targets())
+                .containsExactlyInAnyOrder(
+                        "[next]item[code]", "[p, t]shop.purchase[id, tenant]", "[t, q]shop.purchase[tenant, id]");
+        sim.runFor(Duration.ofMillis(1));
+    }
+
+    private static void executeIn(Sim sim, String database, String sql) {
+        sim.call(() -> {
+            try (Connection db = DriverManager.getConnection("jdbc:postgresql://db/" + database, "app", "")) {
+                return db.createStatement().execute(sql);
+            }
+        });
+    }
+
+    @SimTest(seeds = 1)
+    void further_databases_are_read_and_remain_free_for_clients(Sim sim) {
+        Postgres db = Postgres.on(sim, "db");
+        db.execute("create table orders (id int)");
+        db.execute("create database billing");
+        executeIn(
+                sim,
+                "billing",
+                "create table orders (id int primary key); create table line (o int references orders); insert into orders values (1)");
+        executeIn(sim, "postgres", "create table job (id int)");
+        assertThat(tables(sim, "db"))
+                .containsExactly(
+                        "orders[]{}[]",
+                        "billing.line[]{o=billing.orders}[]",
+                        "billing.orders[id]{}[{id=1}]",
+                        "postgres.job[]{}[]");
+        executeIn(sim, "app", "alter database billing rename to archive");
+        assertThat(tables(sim, "db")).contains("archive.orders[id]{}[{id=1}]").hasSize(4);
     }
 }

@@ -20,5 +20,6 @@ public record Tolerated(Kind kind, String key, String description) {
         UNREACHED_THRESHOLD,
         UNCALLED_METHODS,
         WORKLOAD_GAP,
+        UNOBSERVED_DATA,
     }
 }

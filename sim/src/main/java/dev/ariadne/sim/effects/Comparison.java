@@ -49,6 +49,8 @@ final class Comparison {
         excuseErrorLogs(unmasked.tables().stream(), "no owner");
         common = specification.maskCommon(unmasked);
         sums = new SharedSums(common);
+        sums.addAnythingBetween(specification.learned.rounding.boundsAfter(operations.size()));
+        sums.addAnythingBetween(List.of(Counts.NONE, specification.maskCommon(snapshot.repetitions())));
         operations.forEach(this::compare);
         excess = sums.excess();
         if (sums.isIncomplete) {

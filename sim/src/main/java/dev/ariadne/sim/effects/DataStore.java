@@ -1,6 +1,7 @@
 package dev.ariadne.sim.effects;
 
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Supplies the data that the check of effects compares. Pass your own store to {@code Workload.observing}. */
 @FunctionalInterface
@@ -12,4 +13,10 @@ public interface DataStore {
      * @throws IllegalStateException if the data cannot be read now, for example because of a lock. Ariadne then tries again later.
      */
     List<Table> tables();
+
+    /** Returns a noun phrase for each part of the store that {@link #tables} has had to omit. */
+    @Internal
+    default List<String> gaps() {
+        return List.of();
+    }
 }

@@ -124,6 +124,16 @@ public final class EffectsCheck {
         return resultOf(comparison, operations);
     }
 
+    /** Returns the questions about the databases that the test has not declared. The call must follow {@link #finish}. */
+    public List<Difference> checkFurtherDatabases(List<Operation> operations, Duration spare) {
+        return specification.learned.further.questions(specification, operations, observer, service, spare);
+    }
+
+    /** Returns a noun phrase for each part of the data that the check cannot compare completely. */
+    public List<String> gaps() {
+        return observer.reader.gaps();
+    }
+
     /** Returns whether a further operation still has the learned effects. It does not, for example, if a stock is used up. */
     public boolean behavesAsLearned() {
         Counts before = observer.snapshot().common();
@@ -200,6 +210,6 @@ public final class EffectsCheck {
                 new Differences(specification, comparison, operations).all(),
                 List.of(),
                 doubts,
-                EffectsSummary.of(specification, operations, comparison.excuses, observer.reader.usedIgnores));
+                EffectsSummary.of(specification, operations, comparison.excuses, observer.reader));
     }
 }

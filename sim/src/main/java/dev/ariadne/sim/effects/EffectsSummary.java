@@ -9,7 +9,6 @@ import dev.ariadne.sim.observe.RowChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -46,7 +45,7 @@ public record EffectsSummary(
             Specification specification,
             List<Operation> operations,
             ListMultimap<String, String> excuses,
-            Set<String> usedIgnores) {
+            StoreReader reader) {
         Settings settings = specification.settings;
         Learned learned = specification.learned;
         List<OfRequest> requests = new ArrayList<>();
@@ -93,6 +92,10 @@ public record EffectsSummary(
                     .forEach(first -> limits.add(request.name() + " needs a value from "
                             + settings.requests().get(first).name() + ", so they do not race."));
         }
+        reader.unreadable
+                .keySet()
+                .forEach(column ->
+                        notCompared.put(column, "its format could not be read, so it is compared only as a text"));
         notCompared.putAll(specification.masks.reasons());
         learned.skipped.forEach(
                 (place, reason) -> notCompared.put(place + " (shared rows and rows without an owner)", reason));
@@ -101,7 +104,8 @@ public record EffectsSummary(
         settings.ignored()
                 .forEach(name -> notCompared.put(
                         name,
-                        "the test ignores it" + (usedIgnores.contains(name) ? "" : ", but no data has this name")));
+                        "the test ignores it"
+                                + (reader.usedIgnores.contains(name) ? "" : ", but no data has this name")));
         return new EffectsSummary(
                 settings.workload(),
                 requests,

@@ -32,6 +32,8 @@ public final class Learned implements Serializable {
 
     final List<Trial> trials = new ArrayList<>();
     final Masks masks = new Masks();
+    final Rounding rounding = new Rounding();
+    final FurtherDatabases further = new FurtherDatabases();
 
     /** The reason for each place whose common data is not compared. */
     final Map<String, String> skipped = new TreeMap<>();

@@ -92,6 +92,7 @@ public final class Learner {
                         "changes long after the requests, so no change can be attributed to its request. Put {id} into its rows");
             }
         }
+        learned.further.learn(learned.trials, observer);
         observer.prime(); // fails if the trials have used up a stock
         learned.complete(settings, changedMeanwhile);
         if (!isForRaces
@@ -226,6 +227,7 @@ public final class Learner {
         idle(wait);
         Snapshot end = observer.snapshot();
         learned.trials.subList(first, learned.trials.size()).forEach(trial -> trial.rows = end.rowsOf(trial.operation));
+        learned.rounding.learn(learned.trials);
     }
 
     /** The trials of a pass share their pauses: each sends its first requests before any sends its next ones. */

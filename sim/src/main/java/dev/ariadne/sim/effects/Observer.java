@@ -20,6 +20,11 @@ final class Observer {
     private final Settings settings;
     private final Service service;
     private boolean hasSucceeded;
+    private StoreReader.Reading latest = new StoreReader.Reading(List.of(), List.of());
+
+    /** The shared rows including those of the further databases, or none if there were no such rows. */
+    private List<StoredRow> sharedOfAll = List.of();
+
     SharedRows sharedRows = new SharedRows(List.of(), Map.of(), List.of());
 
     /** Treats the current rows as shared. */
@@ -31,7 +36,19 @@ final class Observer {
     }
 
     Snapshot snapshot() {
-        return whenReadable(() -> new Snapshot(reader, sharedRows));
+        latest = whenReadable(reader::read);
+        return new Snapshot(reader, sharedRows, latest.usual());
+    }
+
+    /** Returns the latest snapshot together with the rows of the {@link FurtherDatabases}, or nothing if they have no rows. */
+    Optional<Snapshot> withFurtherDatabases(List<Row> learned) {
+        return latest.further().isEmpty() && sharedOfAll.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Snapshot(
+                        reader,
+                        new SharedRows(
+                                sharedOfAll.isEmpty() ? sharedRows.rows : sharedOfAll, settings.constants(), learned),
+                        latest.all()));
     }
 
     private <T> T whenReadable(Supplier<T> reading) {
@@ -96,12 +113,15 @@ final class Observer {
 
     /** Returns the current versions of all rows. */
     Multiset<StoredRow> rows() {
-        return ImmutableMultiset.copyOf(whenReadable(reader::read));
+        return ImmutableMultiset.copyOf(whenReadable(reader::read).all());
     }
 
     /** Makes the rows without an owner shared, and returns the rows with an owner. */
     Counts share(List<Row> learned) {
         Snapshot now = snapshot();
+        withFurtherDatabases(List.of())
+                .ifPresent(all -> sharedOfAll =
+                        Stream.concat(all.shared.stream(), all.unowned.stream()).toList());
         sharedRows = new SharedRows(
                 Stream.concat(now.shared.stream(), now.unowned.stream()).toList(), settings.constants(), learned);
         return snapshot().allOwned(); // these rows use the new names

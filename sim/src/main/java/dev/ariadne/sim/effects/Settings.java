@@ -10,6 +10,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  *
  * @param workload the name with which the ID of each operation begins
  * @param constants the values that all operations use, by a name that is the same in every run
+ * @param decodesData false in the replay of a plan of version 0.6.0, which decoded only JSON
  * @param compensated further statuses of work that the service has undone
  */
 @Internal
@@ -21,4 +22,5 @@ public record Settings(
         List<String> machines,
         List<String> ignored,
         List<String> compensated,
+        boolean decodesData,
         Duration recoveryLimit) {}

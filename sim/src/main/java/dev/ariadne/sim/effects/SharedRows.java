@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The rows that existed before the load. Each has a name that is the same in every run, even if its key is random. */
 final class SharedRows {
-    private final List<StoredRow> rows;
+    final List<StoredRow> rows;
     private final Map<List<String>, String> namesByIdentity = new HashMap<>();
 
     /** The names of the links that connect no row with an operation, because all operations may use them. */
@@ -37,20 +37,20 @@ final class SharedRows {
         this.rows = rows;
         constants.forEach((name, value) -> StoredRow.linksIn(value).forEach(link -> namesByLink.put(link, name)));
         links.addAll(namesByLink.keySet());
-        Map<String, Map<String, Row>> free = new HashMap<>();
+        Map<String, RowMatcher> free = new HashMap<>();
         learned.forEach(row ->
-                free.computeIfAbsent(row.table(), any -> new LinkedHashMap<>()).put(row.sharedRow(), row));
+                free.computeIfAbsent(row.table(), any -> new RowMatcher()).add(row));
         // A row is recognized by the names of its parents, and a parent usually has fewer links than its children.
         for (StoredRow row : rows.stream()
                 .sorted(Comparator.comparingInt(each -> each.links.size()))
                 .toList()) {
             links.addAll(row.links.values());
             namesByIdentity.computeIfAbsent(
-                    identityOf(row), any -> name(row, free.getOrDefault(row.table, new HashMap<>())));
+                    identityOf(row), any -> name(row, free.computeIfAbsent(row.table, table -> new RowMatcher())));
         }
     }
 
-    private String name(StoredRow row, Map<String, Row> free) {
+    private String name(StoredRow row, RowMatcher free) {
         Map<String, String> cells = new LinkedHashMap<>(row.cells);
         row.links.forEach(
                 (column, link) -> cells.compute(column, (any, value) -> namesByLink.getOrDefault(link, value)));
@@ -58,16 +58,7 @@ final class SharedRows {
                 ? namesByLink.getOrDefault(row.key, row.identity)
                 : row.identity;
         Row probe = new Row(row.table, own.isEmpty() ? "its row" : own, cells);
-        // Among equally similar rows, the order of their insertion decides.
-        String name = probe.equals(free.get(probe.sharedRow()))
-                ? probe.sharedRow()
-                : free.values().stream()
-                        .min(Comparator.comparingInt(
-                                other -> 2 * probe.differences(other).size()
-                                        + (other.sharedRow().equals(own) ? 0 : 1)))
-                        .orElse(probe)
-                        .sharedRow();
-        free.remove(name);
+        String name = free.takeNameFor(probe);
         named.add(new Row(row.table, name, cells));
         if (!row.key.isEmpty()) {
             namesByLink.putIfAbsent(row.key, name);

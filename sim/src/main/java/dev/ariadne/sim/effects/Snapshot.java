@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 final class Snapshot {
     private static final String KEY = "<key>";
 
-    private final StoreReader reader;
-    private final SharedRows sharedRows;
+    final StoreReader reader;
+    final SharedRows sharedRows;
     private final ListMultimap<String, StoredRow> owned = LinkedListMultimap.create();
 
     private final ListMultimap<String, StoredRow> claimed = LinkedListMultimap.create();
@@ -41,10 +41,10 @@ final class Snapshot {
      */
     record Owned(StoredRow stored, Row renamed, boolean isClaim) implements Serializable {}
 
-    Snapshot(StoreReader reader, SharedRows sharedRows) {
+    Snapshot(StoreReader reader, SharedRows sharedRows, List<StoredRow> rows) {
         this.reader = reader;
         this.sharedRows = sharedRows;
-        unowned = new ArrayList<>(reader.read());
+        unowned = new ArrayList<>(rows);
         shared = sharedRows.takeFrom(unowned);
         unowned.forEach(row -> ownersOfKeys.put(row.key, ""));
         SetMultimap<String, String> users = HashMultimap.create();
@@ -59,6 +59,11 @@ final class Snapshot {
                                     .filter(ids -> ids.size() == 1)
                                     .flatMap(Set::stream)),
                             users);
+        }
+        if (reader.decodesData()) {
+            for (String id : List.copyOf(owned.keySet())) {
+                Repetitions.removeFrom(owned.get(id));
+            }
         }
         for (StoredRow row : shared) {
             only(Stream.concat(row.operations.stream(), linksOf(row).map(link -> ownersOfKeys.getOrDefault(link, ""))))
@@ -115,6 +120,22 @@ final class Snapshot {
                 .plus(Counts.of(unowned.stream().map(this::rename)));
     }
 
+    /**
+     * Returns the requests without an owner that only repeat an idempotent request. They remain in {@link #common}, because different operations may
+     * have sent them, but the data is also right without them.
+     */
+    Counts repetitions() {
+        return repetitionsIn(Stream.concat(shared.stream(), unowned.stream()))
+                .minus(repetitionsIn(shared.stream()))
+                .positive();
+    }
+
+    private Counts repetitionsIn(Stream<StoredRow> rows) {
+        List<StoredRow> requests = rows.filter(row -> row.origin == Table.Origin.STUB && reader.decodesData())
+                .collect(Collectors.toCollection(ArrayList::new));
+        return Counts.of(Repetitions.removeFrom(requests).stream().map(this::rename));
+    }
+
     Row rename(StoredRow row) {
         return rename(row, "");
     }
@@ -128,6 +149,12 @@ final class Snapshot {
             cells.put(
                     column.contains("/") ? renameText(column, owner) : column,
                     isShortKey ? nameOf(link, owner) : renameText(value, owner));
+        });
+        // A foreign key that needs a lookup has no cell of its own.
+        row.links.forEach((column, link) -> {
+            if (!row.cells.containsKey(column)) {
+                cells.put(column, nameOf(link, owner));
+            }
         });
         return Row.whole(row.table, cells);
     }

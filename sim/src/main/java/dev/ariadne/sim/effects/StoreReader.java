@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -21,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of all stores, and finds the IDs and the keys in them. It parses each version of a row once. */
 final class StoreReader {
@@ -36,10 +38,30 @@ final class StoreReader {
     final BiMap<String, String> operationsByUuid = HashBiMap.create();
 
     final Set<String> usedIgnores = new TreeSet<>();
-    private final Map<String, Map<Map<String, String>, StoredRow>> parsed = new HashMap<>();
+    private final Set<String> furtherTables = new TreeSet<>();
+
+    /** The columns whose format is unknown, with the kinds of their tables. */
+    final Map<String, Table.Kind> unreadable = new TreeMap<>();
+
+    private final @Nullable Formats formats;
+    private final Map<String, Parsed> parsed = new HashMap<>();
+
+    /** The values of a row, and the keys of the parents that {@link ForeignKeys} has found. */
+    private record Version(Map<String, String> stored, Map<List<String>, String> links) {}
+
+    /** The latest state of a table, and all versions of its rows so far. */
+    private static final class Parsed {
+        final Map<Version, StoredRow> versions = new HashMap<>();
+
+        @Nullable
+        Table table;
+
+        List<StoredRow> rows = List.of();
+    }
 
     StoreReader(Settings settings) {
         this.settings = settings;
+        formats = settings.decodesData() ? new Formats() : null;
         // A service may change the case and the separators of an ID, for example in the slug of a title.
         id = Pattern.compile("(?i)" + settings.workload().replaceAll("[^\\p{L}\\d]+", "[\\\\W_]{0,3}")
                 + "[\\W_]?(\\d{5})(?!\\d|\\p{XDigit}{3}-\\p{XDigit}{4}-)");
@@ -49,39 +71,115 @@ final class StoreReader {
                 .collect(Collectors.joining("", "\\b(?:(?!)", ")\\b")));
     }
 
-    List<StoredRow> read() {
-        List<StoredRow> rows = new ArrayList<>();
-        Map<String, Table> all = new LinkedHashMap<>();
-        List<Map<String, Table>> stores = new ArrayList<>();
-        settings.stores().forEach((store, source) -> {
-            Map<String, Table> tables = new LinkedHashMap<>();
-            for (Table table : isIgnored(store + ":*") ? List.<Table>of() : source.tables()) {
-                tables.put(all.containsKey(table.name()) ? store + ":" + table.name() : table.name(), table);
-            }
-            all.putAll(tables);
-            stores.add(tables);
-        });
-        Map<String, Optional<String>> guesses = new HashMap<>();
-        stores.forEach(tables -> tables.forEach((name, table) -> {
-            Function<String, Optional<String>> target = column -> declaredTarget(name, column, tables)
-                    .or(() -> guesses.computeIfAbsent(column, any -> guessTarget(column, all)));
-            rows.addAll(isIgnored(name) ? List.of() : rowsOf(name, table, target));
-        }));
-        return rows;
+    /**
+     * The rows at one moment.
+     *
+     * @param further the rows of the {@link FurtherDatabases}
+     */
+    record Reading(List<StoredRow> usual, List<StoredRow> further) {
+        List<StoredRow> all() {
+            return Stream.concat(usual.stream(), further.stream()).toList();
+        }
     }
 
-    private List<StoredRow> rowsOf(String name, Table table, Function<String, Optional<String>> target) {
-        Map<Map<String, String>, StoredRow> known = parsed.computeIfAbsent(name, any -> new HashMap<>());
+    Reading read() {
+        Map<String, List<Table>> byStore = new LinkedHashMap<>();
+        settings.stores()
+                .forEach((store, source) -> byStore.put(store, isIgnored(store + ":*") ? List.of() : source.tables()));
+        Reading reading = new Reading(new ArrayList<>(), new ArrayList<>());
+        Map<String, Table> all = new LinkedHashMap<>();
+        // The further databases come last, so that they change neither the names nor the links of the other tables.
+        for (boolean isFurther : List.of(false, true)) {
+            // If the test has no other table, the service's own data must be in the further databases.
+            boolean isDoubtful = isFurther && !all.isEmpty();
+            List<StoredRow> rows = isDoubtful ? reading.further : reading.usual;
+            List<Map<String, Table>> stores = new ArrayList<>();
+            byStore.forEach((store, ofStore) -> {
+                Map<String, Table> tables = new LinkedHashMap<>();
+                for (Table table : ofStore) {
+                    if ((table.origin == Table.Origin.FURTHER_DATABASE) == isFurther) {
+                        tables.put(all.containsKey(table.name()) ? store + ":" + table.name() : table.name(), table);
+                    }
+                }
+                all.putAll(tables);
+                stores.add(tables);
+            });
+            Map<String, Optional<String>> guesses = new HashMap<>();
+            for (Map<String, Table> tables : stores) {
+                addRows(tables, column -> guesses.computeIfAbsent(column, any -> guessTarget(column, all)), rows);
+            }
+        }
+        reading.further.forEach(row -> furtherTables.add(row.table));
+        return reading;
+    }
+
+    private void addRows(Map<String, Table> tables, Function<String, Optional<String>> guess, List<StoredRow> rows) {
+        ForeignKeys foreignKeys = new ForeignKeys(tables);
+        tables.forEach((name, table) -> {
+            if (isIgnored(name)) {
+                return;
+            }
+            Parsed known = parsed.computeIfAbsent(name, any -> new Parsed());
+            if (known.table != table || !table.foreignKeys.isEmpty()) {
+                known.table = table;
+                known.rows = rowsOf(name, known, tables, foreignKeys, guess);
+            }
+            rows.addAll(known.rows);
+        });
+    }
+
+    private List<StoredRow> rowsOf(
+            String name,
+            Parsed known,
+            Map<String, Table> tables,
+            ForeignKeys foreignKeys,
+            Function<String, Optional<String>> guess) {
+        Table table = Objects.requireNonNull(tables.get(name));
+        Map<String, Optional<String>> targets = new HashMap<>();
+        Function<String, Optional<String>> target = column -> targets.computeIfAbsent(
+                column, any -> declaredTarget(name, column, tables).or(() -> guess.apply(column)));
         Set<Map<String, String>> seen = new HashSet<>();
         Set<StoredRow> used = new HashSet<>();
         List<StoredRow> rows = new ArrayList<>();
         for (Map<String, String> stored : table.rows()) {
-            StoredRow row = known.computeIfAbsent(stored, any -> parse(name, table, stored, target));
+            Version version = new Version(stored, foreignKeys.linksOf(table, stored, parent -> keyOf(parent, tables)));
+            StoredRow row = known.versions.computeIfAbsent(version, any -> {
+                StoredRow fresh = parse(name, table, stored, target);
+                if (table.key().size() != 1 && foreignKeys.refersTo(table)) {
+                    fresh.key = keyOf(new ForeignKeys.Parent(name, stored), tables);
+                }
+                version.links.forEach((columns, link) -> {
+                    if (columns.stream().noneMatch(column -> isIgnored(name + "." + column))) {
+                        fresh.links.put("(" + String.join(", ", columns) + ")", link);
+                    }
+                });
+                return fresh;
+            });
             if (table.kind != Table.Kind.MESSAGES || (used.add(row) && seen.add(withoutAttempts(row)))) {
                 rows.add(row);
             }
         }
         return rows;
+    }
+
+    /** Returns the link with which other rows refer to a row. A table without a primary key is referred to by a unique column. */
+    private static String keyOf(ForeignKeys.Parent parent, Map<String, Table> tables) {
+        Table table = Objects.requireNonNull(tables.get(parent.table()));
+        if (table.key().size() == 1) {
+            String column = table.key().get(0);
+            String value = parent.row().getOrDefault(column, "");
+            return Objects.requireNonNull(Iterables.getLast(
+                    StoredRow.linksIn(value),
+                    declaredTarget(parent.table(), column, tables).orElse(parent.table()) + "=" + value));
+        }
+        Stream<String> columns = !table.key().isEmpty()
+                ? table.key().stream()
+                : tables.values().stream()
+                        .flatMap(child -> child.foreignKeys.stream())
+                        .filter(key -> key.table().equals(table.name()))
+                        .flatMap(key -> key.targets().stream())
+                        .distinct();
+        return columns.map(parent.row()::get).collect(Collectors.joining(", ", parent.table() + "=", ""));
     }
 
     /** The versions of an entity are different messages, but the attempts to deliver one message are not. */
@@ -91,7 +189,8 @@ final class StoreReader {
 
     private StoredRow parse(
             String name, Table table, Map<String, String> stored, Function<String, Optional<String>> target) {
-        StoredRow row = new StoredRow(name, table, stored, column -> isIgnored(name + "." + column));
+        StoredRow row = new StoredRow(name, table, stored, column -> isIgnored(name + "." + column), formats);
+        row.unreadable.forEach(column -> unreadable.put(name + "." + column, table.kind));
         row.cells.forEach((column, value) -> {
             Stream.of(column, value)
                     .flatMap(text -> id.matcher(text).results())
@@ -122,7 +221,9 @@ final class StoreReader {
                                 && each.getValue().key().size() == 1)
                         .findFirst()
                         .flatMap(each -> each.getKey().equals(name)
-                                ? Optional.of(name)
+                                ? (table.key().contains(column)
+                                        ? Optional.of(name)
+                                        : declaredTarget(name, table.key().get(0), tables))
                                 : declaredTarget(
                                         each.getKey(),
                                         each.getValue().key().get(0),
@@ -145,6 +246,32 @@ final class StoreReader {
                 ? declaredTarget(
                         found.get(0).getKey(), found.get(0).getValue().key().get(0), tables)
                 : Optional.empty();
+    }
+
+    /** Returns a phrase for each part of the data so far that the check cannot compare completely. */
+    List<String> gaps() {
+        List<String> gaps = new ArrayList<>();
+        settings.stores().values().forEach(store -> gaps.addAll(store.gaps()));
+        // A binary column of a table is usually a hash or a file, so only the coverage page lists it.
+        unreadable.forEach((column, kind) -> {
+            if (kind != Table.Kind.ROWS) {
+                gaps.add("the contents of " + column + ", whose format the check of effects could not read");
+            }
+        });
+        furtherTables.stream()
+                .map(table -> table.substring(0, table.indexOf('.')))
+                .distinct()
+                .forEach(database ->
+                        gaps.add("the shared rows and the rows without an owner in the database " + database));
+        return gaps;
+    }
+
+    boolean isFurther(String table) {
+        return furtherTables.contains(table);
+    }
+
+    boolean decodesData() {
+        return settings.decodesData();
     }
 
     private String idOf(MatchResult found) {

@@ -20,8 +20,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** A row as its store has it, but with a cell for each member of a JSON value, and without times. */
+/** A row as its store has it, but with a cell for each member of JSON, XML or a form, and without times. */
 @SuppressWarnings("serial")
 final class StoredRow implements Serializable {
     private static final String UUID = "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
@@ -41,7 +42,11 @@ final class StoredRow implements Serializable {
 
     final String table;
     final Table.Kind kind;
+    final Table.Origin origin;
     final Map<String, String> cells = new LinkedHashMap<>();
+
+    /** The columns whose format is unknown. Their values are compared as text, and may contain an amount that has no cell. */
+    final Set<String> unreadable = new TreeSet<>();
 
     /** Stays the same when the row is updated. A row without a primary key is recognized by everything except its amounts. */
     final String identity;
@@ -55,11 +60,23 @@ final class StoredRow implements Serializable {
     /** The link with which other rows refer to this one, or an empty string. */
     String key = "";
 
-    /** @param isIgnored selects the columns and JSON members that the test ignores */
-    StoredRow(String table, Table source, Map<String, String> stored, Predicate<String> isIgnored) {
+    /**
+     * @param isIgnored selects the columns and members that the test ignores
+     * @param formats null if only JSON is decoded
+     */
+    StoredRow(
+            String table,
+            Table source,
+            Map<String, String> stored,
+            Predicate<String> isIgnored,
+            @Nullable Formats formats) {
         this.table = table;
         kind = source.kind;
-        stored.forEach((column, value) -> add(column, value, isIgnored));
+        origin = source.origin;
+        stored.forEach((column, value) -> {
+            boolean isKey = source.key().contains(column) || source.references().containsKey(column);
+            add(column, value, new Decoding(isIgnored, isKey ? null : formats));
+        });
         identity = source.key().isEmpty()
                 ? Maps.filterEntries(cells, cell -> !isAmount(cell.getKey(), cell.getValue()))
                         .toString()
@@ -70,28 +87,61 @@ final class StoredRow implements Serializable {
         return IS_NUMBER.test(value) && !Ascii.toLowerCase(column).matches("(.*[_/])?id_?") && !column.endsWith("Id");
     }
 
-    private void add(String column, String value, Predicate<String> isIgnored) {
-        if (isIgnored.test(column)) {
+    private record Decoding(
+            Predicate<String> isIgnored, @Nullable Formats formats) {}
+
+    private void add(String column, String value, Decoding decoding) {
+        if (decoding.isIgnored.test(column)) {
             return;
         }
         JsonElement json = value.startsWith("{") || value.startsWith("[")
                 ? StrictJson.parse(value).orElse(null)
                 : null;
         if (json instanceof JsonObject object && !object.isEmpty()) {
-            new TreeMap<>(object.asMap()).forEach((name, member) -> addMember(column + "/" + name, member, isIgnored));
+            new TreeMap<>(object.asMap()).forEach((name, member) -> addMember(column + "/" + name, member, decoding));
         } else if (json instanceof JsonArray array && !array.isEmpty()) {
-            IntStream.range(0, array.size()).forEach(i -> addMember(column + "/" + i, array.get(i), isIgnored));
+            IntStream.range(0, array.size()).forEach(i -> addMember(column + "/" + i, array.get(i), decoding));
         } else if (EPOCH.matcher(value).matches() && Vocabulary.TIME.matchesColumn(column)) {
             cells.put(column, TIME);
-        } else {
+        } else if (json != null || !addDecoded(column, value, decoding)) {
             cells.put(
                     column,
                     value.indexOf('-') < 0 ? value : ISO_TIME.matcher(value).replaceAll(TIME));
         }
     }
 
-    private void addMember(String column, JsonElement member, Predicate<String> isIgnored) {
-        StrictJson.text(member).ifPresent(text -> add(column, text, isIgnored));
+    /** Adds the members of XML, a form or a request's query, and returns whether the value has any. */
+    private boolean addDecoded(String column, String value, Decoding decoding) {
+        if (decoding.formats == null) {
+            return false;
+        }
+        boolean isPath = origin == Table.Origin.STUB && column.equals("path");
+        boolean isBody = origin == Table.Origin.STUB && column.equals("body");
+        int query = value.indexOf('?');
+        // In a column, a single field such as "cn=Ann" is more likely to be a text.
+        Map<String, String> members = isPath
+                ? Formats.ofForm(query < 0 ? "" : value.substring(query + 1), 1)
+                : decoding.formats.membersOf(value, isBody ? 1 : 2);
+        if (members.isEmpty()) {
+            if (isPath ? query >= 0 : isBody ? !value.isBlank() : BinaryText.isBinary(value)) {
+                unreadable.add(column);
+            }
+            return false;
+        } else if (isPath) {
+            add(column, value.substring(0, query), decoding);
+        }
+        members.forEach((path, member) -> {
+            if (IntStream.range(0, path.length())
+                    .noneMatch(i ->
+                            path.charAt(i) == '/' && decoding.isIgnored.test(column + "/" + path.substring(0, i)))) {
+                add(column + "/" + path, member, decoding);
+            }
+        });
+        return true;
+    }
+
+    private void addMember(String column, JsonElement member, Decoding decoding) {
+        StrictJson.text(member).ifPresent(text -> add(column, text, decoding));
     }
 
     /** Returns the link for a match of {@link #TOKEN}. It is the same for all spellings of a UUID. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a table, or the messages of a topic, at one moment. This class is immutable. */
@@ -15,6 +16,22 @@ public final class Table {
     final Kind kind;
     private final List<String> key;
     private final Map<String, String> references;
+    final List<ForeignKey> foreignKeys;
+    final Origin origin;
+
+    /** A foreign key of any kind. Its columns contain the values of the target columns in a table of the same store. */
+    @Internal
+    public record ForeignKey(List<String> columns, String table, List<String> targets) {}
+
+    /** Selects the rules that depend on the source of a table. */
+    @Internal
+    public enum Origin {
+        USUAL,
+        /** The rows are HTTP requests, with the columns method, path, body and response. */
+        STUB,
+        /** The test has not declared the table's database. It may belong to another program, so its differences are only doubtful. */
+        FURTHER_DATABASE
+    }
 
     enum Kind {
         ROWS,
@@ -23,16 +40,24 @@ public final class Table {
     }
 
     private Table(
-            String name, List<Map<String, String>> rows, Kind kind, List<String> key, Map<String, String> references) {
+            String name,
+            List<Map<String, String>> rows,
+            Kind kind,
+            List<String> key,
+            Map<String, String> references,
+            List<ForeignKey> foreignKeys,
+            Origin origin) {
         this.name = name;
         this.rows = rows;
         this.kind = kind;
         this.key = key;
         this.references = references;
+        this.foreignKeys = foreignKeys;
+        this.origin = origin;
     }
 
     /**
-     * Returns a table whose rows map column names to values. Ariadne compares the values as text, and the members of a JSON value separately. A null
+     * Returns a table whose rows map column names to values. Ariadne compares the values as text, and the members of JSON, XML and forms separately. A null
      * value is the same as an absent one.
      */
     public static Table of(String name, List<? extends Map<String, ? extends @Nullable Object>> rows) {
@@ -50,7 +75,8 @@ public final class Table {
     }
 
     private static Table create(String name, List<? extends Map<String, ? extends @Nullable Object>> rows, Kind kind) {
-        return new Table(name, rows.stream().map(Table::asText).toList(), kind, List.of(), Map.of());
+        return new Table(
+                name, rows.stream().map(Table::asText).toList(), kind, List.of(), Map.of(), List.of(), Origin.USUAL);
     }
 
     private static Map<String, String> asText(Map<String, ? extends @Nullable Object> row) {
@@ -67,14 +93,30 @@ public final class Table {
 
     /** Declares the primary key, with which Ariadne recognizes a row after an update. */
     public Table withKey(String column, String... others) {
-        return new Table(name, rows, kind, List.copyOf(Lists.asList(column, others)), references);
+        return new Table(name, rows, kind, List.copyOf(Lists.asList(column, others)), references, foreignKeys, origin);
     }
 
     /** Declares that a column contains the primary key of a table in the same store. That key must have one column. */
     public Table withReference(String column, String table) {
         Map<String, String> all = new LinkedHashMap<>(references);
         all.put(column, table);
-        return new Table(name, rows, kind, key, ImmutableMap.copyOf(all));
+        return new Table(name, rows, kind, key, ImmutableMap.copyOf(all), foreignKeys, origin);
+    }
+
+    /** Declares the foreign keys that {@link #withReference} cannot express. */
+    @Internal
+    public Table withForeignKeys(List<ForeignKey> all) {
+        return new Table(name, rows, kind, key, references, List.copyOf(all), origin);
+    }
+
+    @Internal
+    public Table withOrigin(Origin source) {
+        return new Table(name, rows, kind, key, references, foreignKeys, source);
+    }
+
+    @Internal
+    public List<ForeignKey> foreignKeys() {
+        return foreignKeys;
     }
 
     public String name() {

@@ -23,6 +23,10 @@ final class BootOrder {
         unfinishedBoots.add(finishBoot);
     }
 
+    boolean isInfrastructure(Machine machine) {
+        return infrastructure.contains(machine);
+    }
+
     void disable() {
         isEnabled = false;
     }

@@ -104,6 +104,11 @@ public enum Knob {
             TRUE,
             FALSE,
             "A run with races between requests learns their effects itself, instead of using the learning run."),
+    DECODED_DATA(
+            "workload.decoded-data",
+            TRUE,
+            FALSE,
+            "The check of effects reads all databases, foreign keys and [formats](effects.md#the-observed-data), and a repeated `PUT` or `DELETE` counts once."),
     AWAITED_EXPIRY(
             "workload.awaited-expiry",
             TRUE,

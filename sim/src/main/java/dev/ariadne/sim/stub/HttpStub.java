@@ -1,9 +1,11 @@
 package dev.ariadne.sim.stub;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.effects.Table;
@@ -21,13 +23,16 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -42,20 +47,37 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The stub <em>acts</em> on each request that is not a read and whose declared status is below 400. The check of effects sees these requests as a
- * table with the stub's name. The table and the idempotency keys survive a crash of the machine.
+ * table with the stub's name, in which a repeated PUT or DELETE counts once. The table and the idempotency keys survive a crash of the machine.
  */
 public final class HttpStub {
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
-    private record Response(int status, String body) {}
+    /**
+     * A request that the stub has received.
+     *
+     * @param path includes the query, and is percent-decoded
+     * @param headers ignores the case of names. The values of a repeated header are joined with commas.
+     * @param body is expanded if it was compressed. An unprintable byte of binary data appears as {@code <0a>}.
+     */
+    public record Request(String method, String path, Map<String, String> headers, String body) {}
+
+    private record Response(int status, String body, ImmutableListMultimap<String, String> headers, boolean hasEffect) {
+        static Response of(int status, String body) {
+            return new Response(status, body, ImmutableListMultimap.of(), true);
+        }
+    }
 
     private record Route(String method, Pattern path, Response response) {}
+
+    /** A request on which the stub has acted, with its query and its body as they arrived. */
+    private record Effect(Request request, String rawPath, String rawBody, Response response) {}
 
     private final Sim sim;
     private final Machine machine;
     private final IntermittentFault errorAfterActing;
     private final List<Route> routes = new ArrayList<>();
-    private final List<Map<String, String>> requests = new ArrayList<>();
+    private final List<Request> requests = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
     private final Map<List<String>, Response> firstResponses = new LinkedHashMap<>();
     private final Set<String> warnedMethods = new TreeSet<>();
     private @Nullable String keyHeader;
@@ -71,7 +93,22 @@ public final class HttpStub {
                 .property("sun.net.httpserver.nodelay", "true");
         errorAfterActing = new IntermittentFault("stub", "error-after-acting", sim.world(), machine);
         simulator.addInfrastructure(machine, () -> {});
-        simulator.addStore(name, () -> List.of(Table.ofRequests(name, requests)));
+        simulator.addStore(name, () -> List.of(table(name, simulator.decodesData())));
+    }
+
+    private Table table(String name, boolean decodes) {
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (Effect effect : effects) {
+            Map<String, String> row = new LinkedHashMap<>();
+            row.put("method", effect.request.method);
+            row.put("path", decodes ? effect.rawPath : effect.request.path);
+            row.put("body", decodes ? effect.request.body : effect.rawBody);
+            row.put("response", effect.response.body);
+            // The service may store an ID that it has found only in a header.
+            effect.response.headers.forEach((header, value) -> row.put("response_headers/" + header, value));
+            rows.add(row);
+        }
+        return Table.ofRequests(name, rows).withOrigin(Table.Origin.STUB);
     }
 
     /** Adds a stub that programs reach at {@code http://name}. It starts when simulated time next passes. */
@@ -98,8 +135,41 @@ public final class HttpStub {
         checkArgument(path.matches("[/*][^?]*"), "The path must begin with / and have no query, but is '%s'.", path);
         checkArgument(status >= 200 && status <= 599, "The status must be from 200 to 599, but is %s.", status);
         routes.add(new Route(
-                method, Pattern.compile(Pattern.quote(path).replace("*", "\\E.*\\Q")), new Response(status, body)));
+                method, Pattern.compile(Pattern.quote(path).replace("*", "\\E.*\\Q")), Response.of(status, body)));
         return this;
+    }
+
+    /** Adds a header to the response that was declared last. In the value, {@code {uuid}} stands for the same UUID as in the body. */
+    public HttpStub withHeader(String name, String value) {
+        checkArgument(name.matches("[\\w!#$%&'*+.^`|~-]+"), "'%s' is not a valid name of a header.", name);
+        checkArgument(
+                !name.matches("(?i)Content-Length|Transfer-Encoding"), "The stub sets the header %s itself.", name);
+        checkArgument(value.matches("[^\\r\\n]*"), "The value of the header %s must not contain a line break.", name);
+        return changeLastResponse(last -> new Response(
+                last.status,
+                last.body,
+                ImmutableListMultimap.<String, String>builder()
+                        .putAll(last.headers)
+                        .put(name, value)
+                        .build(),
+                last.hasEffect));
+    }
+
+    /** Declares that the requests of the last declared response change nothing, like those to a token endpoint. The stub treats them as reads. */
+    public HttpStub withoutEffects() {
+        return changeLastResponse(last -> new Response(last.status, last.body, last.headers, false));
+    }
+
+    private HttpStub changeLastResponse(UnaryOperator<Response> change) {
+        checkState(!routes.isEmpty(), "The stub %s has no response yet. Call respond() first.", machine.name());
+        Route last = routes.get(routes.size() - 1);
+        routes.set(routes.size() - 1, new Route(last.method, last.path, change.apply(last.response)));
+        return this;
+    }
+
+    /** Returns all requests so far in the order of their arrival, including reads, repetitions and rejected requests. */
+    public List<Request> requests() {
+        return List.copyOf(requests);
     }
 
     /** Makes the stub act once for each method, path and value of a header. A repeated request gets the first response. */
@@ -149,8 +219,8 @@ public final class HttpStub {
                     machine.id(),
                     exchange.getLocalAddress().getPort());
             // Neither another thread nor a crash can interrupt this step.
-            Response response =
-                    SimThread.simulate(() -> process(connection, method, target, key, BinaryText.of(request)));
+            Response response = SimThread.simulate(
+                    () -> process(connection, requestOf(exchange, request), target, key, BinaryText.of(request)));
             byte[] body = response.body.getBytes(UTF_8);
             boolean hasBody =
                     body.length > 0 && !method.equals("HEAD") && response.status != 204 && response.status != 304;
@@ -160,6 +230,8 @@ public final class HttpStub {
                             response.body.matches("(?s)\\s*(\\{|\\[).*")
                                     ? "application/json"
                                     : "text/plain; charset=utf-8");
+            response.headers.keySet().forEach(exchange.getResponseHeaders()::remove);
+            response.headers.forEach(exchange.getResponseHeaders()::add);
             exchange.sendResponseHeaders(response.status, hasBody ? body.length : -1);
             if (hasBody) {
                 exchange.getResponseBody().write(body);
@@ -167,20 +239,37 @@ public final class HttpStub {
         }
     }
 
-    private Response process(long connection, String method, URI target, @Nullable String key, String body) {
+    private static Request requestOf(HttpExchange exchange, byte[] body) {
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, String.join(", ", values)));
+        URI target = exchange.getRequestURI();
+        return new Request(
+                exchange.getRequestMethod(),
+                pathOf(target, target.getQuery()),
+                Collections.unmodifiableMap(headers),
+                BinaryText.ofExpanded(body));
+    }
+
+    private static String pathOf(URI target, @Nullable String query) {
+        return target.getPath() + (query == null ? "" : "?" + query);
+    }
+
+    private Response process(long connection, Request received, URI target, @Nullable String key, String body) {
+        requests.add(received);
+        String method = received.method;
+        String path = received.path;
         Response response = declaredResponse(method, target.getPath());
-        if (READS.contains(method) || response.status >= 400) {
+        if (READS.contains(method) || response.status >= 400 || !response.hasEffect) {
             return response;
         }
-        String path = target.getPath() + (target.getQuery() == null ? "" : "?" + target.getQuery());
         if (key != null || isIdempotent) {
             Response first = firstResponses.putIfAbsent(List.of(method, path, key == null ? body : key), response);
             if (first != null) {
                 return first;
             }
         }
-        requests.add(ImmutableMap.of("method", method, "path", path, "body", body, "response", response.body));
-        Response sent = errorAfterActing.strikes() ? new Response(503, "") : response;
+        effects.add(new Effect(received, pathOf(target, target.getRawQuery()), body, response));
+        Response sent = errorAfterActing.strikes() ? Response.of(503, "") : response;
         String text = method + " " + path + " " + body;
         var request = new CommitLog.Request(
                 connection,
@@ -201,7 +290,13 @@ public final class HttpStub {
                 var bits = sim.draws("stub.uuid", machine.id(), responses++);
                 UUID uuid = new UUID(
                         (bits.nextLong() & ~0xf000L) | 0x4000, (bits.nextLong() >>> 2) | Long.MIN_VALUE); // version 4
-                return new Response(route.response.status, route.response.body.replace("{uuid}", uuid.toString()));
+                Response declared = route.response;
+                return new Response(
+                        declared.status,
+                        declared.body.replace("{uuid}", uuid.toString()),
+                        ImmutableListMultimap.copyOf(Multimaps.transformValues(
+                                declared.headers, value -> value.replace("{uuid}", uuid.toString()))),
+                        declared.hasEffect);
             }
         }
         if (warnedMethods.add(method)) {
@@ -209,6 +304,6 @@ public final class HttpStub {
                     .warn("The stub " + machine.name() + " returned 404 for " + method + " " + path
                             + ". Declare a response with respond().");
         }
-        return new Response(404, "");
+        return Response.of(404, "");
     }
 }

@@ -34,6 +34,7 @@ final class FakeService implements Service {
 
     private final ListMultimap<String, Map<String, Object>> tables = LinkedListMultimap.create();
     private final TreeMap<Long, Runnable> timers = new TreeMap<>();
+    private final List<Table> fixedTables = new ArrayList<>();
     private long now;
     private int operations;
     private long events;
@@ -63,6 +64,12 @@ final class FakeService implements Service {
         return check.finish(load, Duration.ofMinutes(10));
     }
 
+    /** Returns the rows of the given tables as the check reads them. */
+    static List<StoredRow> read(List<Table> tables) {
+        FakeService service = new FakeService(1, app -> app.fixedTables.addAll(tables));
+        return new StoreReader(service.settings()).read().usual();
+    }
+
     private Settings settings() {
         List<Request> requests = Orders.upTo(handlers.size()).stream()
                 .map(step -> new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step))))
@@ -71,18 +78,39 @@ final class FakeService implements Service {
                 .filter(name -> !name.equals("topic"))
                 .map(name -> switch (name) {
                     case "provider" -> Table.ofRequests(name, tables.get(name));
+                    case "stub" -> Table.ofRequests(name, tables.get(name)).withOrigin(Table.Origin.STUB);
+                    case "billing.invoice" ->
+                        Table.of(name, tables.get(name)).withKey("id").withOrigin(Table.Origin.FURTHER_DATABASE);
                     default -> Table.of(name, tables.get(name)).withKey("id");
                 })
                 .toList();
         return new Settings(
                 "user",
                 requests,
-                ImmutableMap.of("db", store, "kafka", () -> List.of(Table.ofMessages("topic", tables.get("topic")))),
+                ImmutableMap.of(
+                        "db",
+                        store,
+                        "kafka",
+                        () -> List.of(Table.ofMessages("topic", tables.get("topic"))),
+                        "other",
+                        () -> fixedTables),
                 Map.of(),
                 List.of("app1", "app2"),
                 ignored,
                 compensated,
+                /* decodesData= */ true,
                 Duration.ofSeconds(400));
+    }
+
+    /** Learns a program, and returns the questions about its further databases after one operation that is hit. */
+    static List<Difference> checkFurtherDatabases(Consumer<FakeService> program) {
+        FakeService service = new FakeService(1, program);
+        EffectsCheck check = Learner.learnForRaces(service.settings(), service);
+        List<Operation> load = List.of(service.newOperation());
+        service.isHit = true;
+        service.send(load.get(0), List.of(0));
+        check.finish(load, Duration.ZERO);
+        return check.checkFurtherDatabases(load, Duration.ofMinutes(1));
     }
 
     /** Adds a request that always returns 200. */
@@ -96,7 +124,7 @@ final class FakeService implements Service {
     /** Adds a row with the given names and values. A row of a table gets a random key. */
     Map<String, Object> insert(String table, Object... cells) {
         Map<String, Object> row = new LinkedHashMap<>();
-        if (!table.matches("topic|provider")) {
+        if (!table.matches("topic|provider|stub")) {
             row.put("id", new UUID(random.nextLong(), random.nextLong()));
         }
         for (int i = 0; i < cells.length; i += 2) {

@@ -91,7 +91,7 @@ final class BatchSummary {
             lines.addAll(results.coverage.scheduleLines());
         }
         lines.addAll(exceptions());
-        results.tolerated.omittedDiskFaults().ifPresent(lines::add);
+        lines.addAll(results.tolerated.unexpectedGaps());
         results.warnings().stream().findFirst().ifPresent(lines::add);
         lines.addAll(findings(QUESTIONS_ON_CONSOLE));
         lines.addAll(coverage(/* namesHandlers= */ true));

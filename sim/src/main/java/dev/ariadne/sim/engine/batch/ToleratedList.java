@@ -22,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ final class ToleratedList {
 
     /** The gaps that apply to the whole test, so that no run needs to be named. */
     private static final Set<Kind> OF_ALL_RUNS =
-            EnumSet.of(Kind.SHARED_ENUM, Kind.OMITTED_DISK_FAULTS, Kind.MAPPED_FILE);
+            EnumSet.of(Kind.SHARED_ENUM, Kind.OMITTED_DISK_FAULTS, Kind.MAPPED_FILE, Kind.UNOBSERVED_DATA);
 
     private static final Set<Kind> GAPS =
             Sets.union(OF_ALL_RUNS, EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP));
@@ -114,12 +113,12 @@ final class ToleratedList {
         return lines;
     }
 
-    /** Returns the only gap that the console shows, because the user probably expects those faults. */
-    Optional<String> omittedDiskFaults() {
+    /** Returns the only gaps that the console shows, because the user probably expects those faults, and expects that data to be checked. */
+    List<String> unexpectedGaps() {
         return errors.values().stream()
-                .filter(entry -> entry.kind == Kind.OMITTED_DISK_FAULTS)
-                .findFirst()
-                .map(entry -> "Not tested: " + describe(entry));
+                .filter(entry -> entry.kind == Kind.OMITTED_DISK_FAULTS || entry.kind == Kind.UNOBSERVED_DATA)
+                .map(entry -> "Not tested: " + describe(entry))
+                .toList();
     }
 
     /** Returns the numbers of errors and of gaps, as phrases. */

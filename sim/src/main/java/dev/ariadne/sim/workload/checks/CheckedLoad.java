@@ -6,6 +6,7 @@ import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Difference;
 import dev.ariadne.sim.effects.EffectsCheck;
@@ -15,6 +16,7 @@ import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Settings;
 import dev.ariadne.sim.effects.SetupCheck;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.thread.SimThread;
@@ -84,6 +86,7 @@ public final class CheckedLoad {
                 load.harness().machines().stream().map(Machine::name).toList(),
                 effects.ignored(),
                 effects.compensated(),
+                load.harness().chooses(Knob.DECODED_DATA),
                 load.settings().recoveryLimit());
         EffectsReference reference = load.harness().effectsReference();
         if (reference instanceof EffectsReference.Learning learning
@@ -206,6 +209,9 @@ public final class CheckedLoad {
         EffectsCheck.Result result =
                 check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
         harness.effectsChecked(check, result);
+        List<Difference> ofFurtherDatabases = check.checkFurtherDatabases(
+                List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
+        reportGaps();
         hasWrongData = !result.differences().isEmpty();
         if (hasWrongData && learnsEffects(harness) && !check.behavesAsLearned()) {
             harness.inconclusiveIf(() -> true);
@@ -215,7 +221,18 @@ public final class CheckedLoad {
                 .forEach((step, doubt) -> harness.alarms()
                         .report(Observation.doubtful(GenericCheck.WRONG_DATA, doubt, stackOf(step), null)));
         result.questions().forEach(each -> report(GenericCheck.DOUBTFUL_DATA, each, Observation.Certainty.QUESTION));
+        ofFurtherDatabases.forEach(each -> report(GenericCheck.DOUBTFUL_DATA, each, Observation.Certainty.QUESTION));
         return result;
+    }
+
+    private void reportGaps() {
+        List<String> gaps = new ArrayList<>(check.gaps());
+        for (Machine server : load.harness().unobservedServersOf(load.machine())) {
+            gaps.add(
+                    "any data on " + server.name()
+                            + ". The service uses that server, but the check of effects reads it only if you add its data with observing");
+        }
+        gaps.forEach(gap -> Services.tolerate(load.machine(), new Tolerated(Tolerated.Kind.UNOBSERVED_DATA, gap, gap)));
     }
 
     private void report(GenericCheck kind, Difference difference, Observation.Certainty certainty) {

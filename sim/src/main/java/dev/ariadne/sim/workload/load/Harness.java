@@ -35,6 +35,9 @@ public interface Harness {
     /** Returns the stores of the test's databases, brokers and stubs. */
     Map<String, DataStore> stores();
 
+    /** Returns the servers that a client's requests have reached directly or indirectly, except for the service itself and the {@link #stores}. */
+    List<Machine> unobservedServersOf(Machine client);
+
     /** Replaces any earlier result of the same check. */
     void effectsChecked(EffectsCheck check, EffectsCheck.Result result);
 

@@ -53,19 +53,37 @@ public final class SqlTable {
         }
     }
 
+    /**
+     * The rules for the tables of one database.
+     *
+     * @param prefix is empty, or else names a further database and precedes the names of its tables
+     * @param decodes false in the replay of a plan of version 0.6.0, which expanded no compressed values
+     */
+    public record Reading(String prefix, boolean decodes) {}
+
+    private final Reading reading;
+    private final List<Table.ForeignKey> foreignKeys = new ArrayList<>();
     private final List<Column> columns = new ArrayList<>();
     private final Map<String, String> references = new LinkedHashMap<>();
     private List<List<@Nullable String>> lastRows = List.of();
     private @Nullable Table last;
 
-    private SqlTable() {}
+    private SqlTable(Reading reading) {
+        this.reading = reading;
+    }
 
-    /** Returns the tables in the order of their names, without those of migration tools. Each row of the catalog describes a column. */
-    public static List<SqlTable> of(List<List<@Nullable String>> catalog) {
+    /**
+     * Returns the tables in the order of their names, without those of migration tools.
+     *
+     * @param catalog has a row for each column
+     * @param foreignKeys has a row for each column of each foreign key: the table, the key's name, the column, the target table and the target column
+     */
+    public static List<SqlTable> of(
+            List<List<@Nullable String>> catalog, List<List<@Nullable String>> foreignKeys, Reading reading) {
         Map<String, SqlTable> tables = new TreeMap<>();
         catalog.stream()
                 .map(Column::of)
-                .forEach(column -> tables.computeIfAbsent(column.table, name -> new SqlTable())
+                .forEach(column -> tables.computeIfAbsent(column.table, name -> new SqlTable(reading))
                         .columns
                         .add(column));
         tables.keySet().removeIf(MIGRATION_HISTORY.asMatchPredicate());
@@ -73,11 +91,39 @@ public final class SqlTable {
             for (Column column : table.columns) {
                 SqlTable target = tables.get(column.referencedTable);
                 if (target != null && target.keyNames().equals(List.of(column.referencedColumn))) {
-                    table.references.put(column.name, column.referencedTable);
+                    table.references.put(column.name, reading.prefix + column.referencedTable);
                 }
             }
         }
+        Map<List<@Nullable String>, List<List<@Nullable String>>> byName = new LinkedHashMap<>();
+        foreignKeys.forEach(row -> byName.computeIfAbsent(row.subList(0, 2), any -> new ArrayList<>())
+                .add(row));
+        for (List<List<@Nullable String>> rows : byName.values()) {
+            SqlTable table = tables.get(textsAt(0, rows).get(0));
+            SqlTable target = tables.get(textsAt(3, rows).get(0));
+            if (table != null && target != null) {
+                table.addForeignKey(textsAt(2, rows), target, textsAt(4, rows));
+            }
+        }
         return List.copyOf(tables.values());
+    }
+
+    private static List<String> textsAt(int index, List<List<@Nullable String>> rows) {
+        return rows.stream().map(row -> String.valueOf(row.get(index))).toList();
+    }
+
+    private void addForeignKey(List<String> names, SqlTable target, List<String> targets) {
+        var key = new Table.ForeignKey(names, target.name(), targets);
+        boolean isReference = names.size() == 1
+                && target.name().equals(references.get(names.get(0)))
+                && targets.equals(target.keyNames());
+        if (!isReference && !foreignKeys.contains(key)) { // each partition repeats the keys of its table
+            foreignKeys.add(key);
+        }
+    }
+
+    private String name() {
+        return reading.prefix + columns.get(0).table;
     }
 
     private List<Column> key() {
@@ -107,8 +153,9 @@ public final class SqlTable {
         if (last != null && rows.equals(lastRows)) {
             return last;
         }
-        Table table =
-                Table.of(columns.get(0).table, rows.stream().map(this::cells).toList());
+        Table table = Table.of(name(), rows.stream().map(this::cells).toList())
+                .withForeignKeys(foreignKeys)
+                .withOrigin(reading.prefix.isEmpty() ? Table.Origin.USUAL : Table.Origin.FURTHER_DATABASE);
         List<String> key = keyNames();
         if (!key.isEmpty()) {
             table = table.withKey(key.get(0), key.stream().skip(1).toArray(String[]::new));
@@ -127,11 +174,13 @@ public final class SqlTable {
             String value = row.get(i);
             Column column = columns.get(i);
             if (value != null) {
-                cells.put(
-                        column.name,
-                        column.isBinary ? BinaryText.of(HexFormat.of().parseHex(value)) : value);
+                cells.put(column.name, column.isBinary ? textOf(HexFormat.of().parseHex(value)) : value);
             }
         }
         return cells;
+    }
+
+    private String textOf(byte[] data) {
+        return reading.decodes ? BinaryText.ofExpanded(data) : BinaryText.of(data);
     }
 }

@@ -52,7 +52,7 @@ public final class Kafka {
                         .readyOnPort(BrokerSettings.PORT))
                 .toList();
         brokers.forEach(broker -> Simulator.of(sim).addInfrastructure(broker, () -> {}));
-        Simulator.of(sim).addStore(hosts.get(0), new KafkaStore(sim, hosts.get(0), bootstrapServers()));
+        Simulator.of(sim).addStore(hosts, new KafkaStore(sim, hosts.get(0), bootstrapServers()));
         writeSettings();
         logLevel("WARN");
     }

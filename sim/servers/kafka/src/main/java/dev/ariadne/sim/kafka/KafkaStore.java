@@ -7,6 +7,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.text.BinaryText;
+import dev.ariadne.sim.thread.SimThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ final class KafkaStore implements DataStore {
     private @Nullable TopicReader uncommitted;
     private @Nullable TopicReader committed;
     private boolean isReading;
+    private boolean expands;
     private @Nullable String problem;
 
     KafkaStore(Sim sim, String name, String bootstrapServers) {
@@ -48,6 +50,7 @@ final class KafkaStore implements DataStore {
     public List<Table> tables() {
         Simulator.of(sim).beforeNetworkQuery();
         return Simulator.of(sim).onDriver(() -> {
+            expands = Simulator.of(sim).decodesData();
             awaitRead(); // an earlier call may have timed out
             startRead();
             awaitRead();
@@ -112,7 +115,10 @@ final class KafkaStore implements DataStore {
                 Map<String, String> cells = new LinkedHashMap<>();
                 for (String column : List.of("key", "value")) {
                     if (record.getClass().getMethod(column).invoke(record) instanceof byte[] bytes) {
-                        cells.put(column, BinaryText.of(bytes));
+                        cells.put(
+                                column,
+                                SimThread.simulate(
+                                        () -> expands ? BinaryText.ofExpanded(bytes) : BinaryText.of(bytes)));
                     }
                 }
                 partition.records.add(cells);

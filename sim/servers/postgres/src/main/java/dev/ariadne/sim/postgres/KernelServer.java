@@ -29,7 +29,9 @@ import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,10 @@ import org.jspecify.annotations.Nullable;
 final class KernelServer implements Server, LinuxServer.Product {
     private static final String SETTINGS_FILE = "/etc/postgresql.conf";
     private static final String RULES_FILE = "/etc/pg_hba.conf";
+
+    /** A new session costs more than its queries, but the sessions that stay open must leave some of the ten WAL senders to clients. */
+    private static final int FURTHER_SESSIONS_MAX = 4;
+
     private static final String SIGINT = "2";
     private static final Pattern READY = Pattern.compile("ready to accept (read.only )?connections");
 
@@ -57,6 +63,8 @@ final class KernelServer implements Server, LinuxServer.Product {
     String ownSettings = "";
 
     private @Nullable TestSession session;
+    private final Map<String, TestSession> furtherSessions = new TreeMap<>();
+    private final Set<String> databasesOfClients = new HashSet<>();
 
     /** @param primary the server that this one is the standby of, if any */
     KernelServer(
@@ -172,6 +180,7 @@ final class KernelServer implements Server, LinuxServer.Product {
     public List<List<@Nullable String>> query(String sql) {
         installData();
         return SimThread.simulate(() -> {
+            closeFurtherSessionsBefore(sql);
             if (session == null || !session.connection.isUsable()) {
                 session = open(settings.database);
             }
@@ -182,6 +191,39 @@ final class KernelServer implements Server, LinuxServer.Product {
             }
             return rows;
         });
+    }
+
+    @Override
+    public List<List<@Nullable String>> queryIn(String database, String sql) {
+        return SimThread.simulate(() -> {
+            TestSession further = furtherSessions.get(database);
+            if (further == null || !further.connection.isUsable()) {
+                further = open(database);
+                furtherSessions.put(database, further);
+            }
+            return further.query(sql);
+        });
+    }
+
+    @Override
+    public void release(String database) {
+        TestSession further = furtherSessions.get(database);
+        if (further != null && (!further.isWalSender || furtherSessions.size() > FURTHER_SESSIONS_MAX)) {
+            furtherSessions.remove(database);
+            SimThread.simulate(further.connection::close);
+        }
+    }
+
+    private void closeFurtherSessionsBefore(String sql) {
+        if (!furtherSessions.isEmpty() && Statement.needsUnusedDatabase(sql)) {
+            furtherSessions.values().forEach(further -> further.connection.hangUp());
+            furtherSessions.clear();
+        }
+    }
+
+    @Override
+    public boolean hasHadClientIn(String database) {
+        return databasesOfClients.contains(database);
     }
 
     /** Runs statements one after another in a session of their own. */
@@ -229,7 +271,11 @@ final class KernelServer implements Server, LinuxServer.Product {
     }
 
     private void beforeRequest(Message message, @Nullable String sql) {
+        if (sql != null) {
+            closeFurtherSessionsBefore(sql);
+        }
         if (message.type == Message.STARTUP) {
+            databasesOfClients.add(message.database());
             createRoleIfMissing(message.user());
         } else if (sql != null && session != null && !session.isInTransaction() && Statement.needsUnusedDatabase(sql)) {
             session.connection.hangUp(); // the statement waits for a few seconds until other sessions have ended

@@ -51,7 +51,10 @@ public final class Postgres {
         this.servers = servers;
         console = new Console(sim, machine().name() + "-console");
         failover = new Failover(sim, machine().name());
-        Simulator.of(sim).addStore(machine().name(), new PostgresStore(this::primaryServer));
+        Simulator.of(sim)
+                .addStore(
+                        servers.stream().map(server -> server.machine().name()).toList(),
+                        new PostgresStore(Simulator.of(sim), this::primaryServer));
     }
 
     /**

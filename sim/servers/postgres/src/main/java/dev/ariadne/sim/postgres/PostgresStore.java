@@ -2,128 +2,81 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.SqlTable;
 import dev.ariadne.sim.postgres.common.Server;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all tables for the check of effects, in no simulated time. */
+/** Reads the tables of all databases for the check of effects, in no simulated time. */
 final class PostgresStore implements DataStore {
-    /** Large queries would otherwise be compiled, or return their rows in another order. */
-    private static final String SETTINGS =
-            "set local jit = off; set local max_parallel_workers_per_gather = 0; set local synchronize_seqscans = off;";
+    private static final String FURTHER_DATABASES =
+            "select datname from pg_database where datallowconn and not datistemplate and datname <> current_database() order by oid";
 
-    /** Returns a value that changes with the catalog, and one that changes whenever a writing transaction ends. User objects begin at OID 16384. */
-    private static final String VERSIONS = """
-            select concat_ws(' ', pg_postmaster_start_time(), pg_backend_pid(), count(*), sum(hashtext(x::text))), txid_current_snapshot()
-            from (select xmin x from pg_class where oid >= 16384 union all select xmin from pg_attribute where attrelid >= 16384
-                union all select xmin from pg_constraint union all select xmin from pg_namespace) entries""";
-
-    /** See {@link SqlTable#of}. A domain has the category and the output function of its base type. */
-    private static final String CATALOG = """
-            set local enable_seqscan = off;
-            with tables as (
-                select c.oid, concat(nullif(nspname, 'public') || '.', relname) as name,
-                    format('%s %I.%I t', case relkind when 'r' then 'only' end, nspname, relname) as source
-                from pg_class c join pg_namespace n on n.oid = relnamespace
-                where relkind in ('r', 'p') and not relispartition and nspname !~ '^(pg_|information_schema$)'
-                    and c.oid not in (select objid from pg_depend where classid = 'pg_class'::regclass and deptype = 'e'))
-            select c.name, source, a.attname, format('t.%I', a.attname),
-                format(case when typoutput = 'byteaout'::regproc then $$encode(t.%I, 'hex')$$
-                    when typoutput = 'oidout'::regproc then
-                        $$encode(coalesce((select lo_get(m.oid) from pg_largeobject_metadata m where m.oid = t.%1$I), t.%1$I::text::bytea), 'hex')$$
-                    when typcategory in ('A', 'C', 'D') then $$to_json(t.%I) #>> '{}'$$
-                    when typname = 'money' then 't.%I::numeric'
-                    else 't.%I::text' end, a.attname),
-                (typoutput in ('byteaout'::regproc, 'oidout'::regproc))::int,
-                coalesce((select array_position(conkey, a.attnum) from pg_constraint where conrelid = c.oid and contype = 'p'), 0),
-                target.name, target.attname
-            from tables c join pg_attribute a on attrelid = c.oid and attnum > 0 and not attisdropped join pg_type y on y.oid = atttypid
-                left join lateral (
-                    select r.name, p.attname from pg_constraint join tables r on r.oid = confrelid
-                        join pg_attribute p on p.attrelid = confrelid and p.attnum = confkey[1]
-                    where conrelid = c.oid and contype = 'f' and conkey = array[a.attnum] order by conname limit 1) target on true
-            order by a.attnum""";
-
-    private static final String STATEMENT = "ariadne_tables";
-
+    private final Simulator simulator;
     private final Supplier<Server> primary;
-    private List<@Nullable String> versions = new ArrayList<>();
-    private List<SqlTable> catalog = List.of();
-    private List<Table> tables = List.of();
+    private @Nullable DatabaseReader first;
+    private final Map<String, DatabaseReader> readers = new TreeMap<>();
+    private final Map<String, List<Table>> further = new TreeMap<>();
 
-    PostgresStore(Supplier<Server> primary) {
+    /** The reason for each further database that the last call could not read. */
+    private final Map<String, String> problems = new TreeMap<>();
+
+    private String version = "";
+
+    PostgresStore(Simulator simulator, Supplier<Server> primary) {
+        this.simulator = simulator;
         this.primary = primary;
     }
 
     @Override
     public List<Table> tables() {
-        List<@Nullable String> current = query(VERSIONS).get(0);
-        if (versions.isEmpty() || !Objects.equals(current.get(0), versions.get(0))) {
-            prepare();
+        boolean decodes = simulator.decodesData();
+        if (first == null) {
+            first = new DatabaseReader(sql -> primary.get().query(sql), new SqlTable.Reading("", decodes));
         }
-        if (!current.equals(versions)) {
-            versions = new ArrayList<>(); // a failed read may have lost the prepared statement
-            tables = catalog.isEmpty() ? List.of() : read();
-            versions = current;
+        List<Table> tables = new ArrayList<>(first.tables());
+        if (decodes && (!first.version().equals(version) || !problems.isEmpty())) {
+            readFurtherDatabases();
+            version = first.version();
         }
+        further.values().forEach(tables::addAll);
         return tables;
     }
 
-    /** Prepares one statement for all tables, because planning it costs more than running it. */
-    private void prepare() {
-        catalog = SqlTable.of(query(CATALOG));
-        if (!query("select 1 from pg_prepared_statements where name = '" + STATEMENT + "'")
-                .isEmpty()) {
-            query("deallocate " + STATEMENT);
-        }
-        if (!catalog.isEmpty()) {
-            query(IntStream.range(0, catalog.size())
-                    .mapToObj(i -> "(select " + i + ", row(" + catalog.get(i).expressions() + ")::text"
-                            + catalog.get(i).from() + ")")
-                    .collect(Collectors.joining(" union all ", "prepare " + STATEMENT + " as ", "")));
-        }
-    }
-
-    private List<Table> read() {
-        List<List<List<@Nullable String>>> rows = new ArrayList<>();
-        catalog.forEach(table -> rows.add(new ArrayList<>()));
-        for (List<@Nullable String> row : query("execute " + STATEMENT)) {
-            rows.get(Integer.parseInt(String.valueOf(row.get(0)))).add(fields(String.valueOf(row.get(1))));
-        }
-        return IntStream.range(0, catalog.size())
-                .mapToObj(i -> catalog.get(i).withRows(rows.get(i)))
+    /** A further database may belong to another program, so a lock in it must not stop the check. */
+    private void readFurtherDatabases() {
+        List<String> names = primary.get().query(FURTHER_DATABASES).stream()
+                .map(row -> String.valueOf(row.get(0)))
+                // Every server has this database, and reading it would cost each test a process.
+                .filter(name -> !name.equals("postgres") || primary.get().hasHadClientIn(name))
                 .toList();
-    }
-
-    private List<List<@Nullable String>> query(String sql) {
-        return primary.get().query(SETTINGS + sql);
-    }
-
-    /** Parses a row such as {@code (1,,"a ""b"" c")}. An empty field is NULL, and a quoted field doubles its quotes and backslashes. */
-    private static List<@Nullable String> fields(String row) {
-        List<@Nullable String> fields = new ArrayList<>();
-        StringBuilder field = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = 1, start = 1; i < row.length(); i++) {
-            char c = row.charAt(i);
-            if (isQuoted && (c == '"' || c == '\\') && row.charAt(i + 1) == c) {
-                field.append(row.charAt(++i));
-            } else if (c == '"') {
-                isQuoted = !isQuoted;
-            } else if (!isQuoted && (c == ',' || c == ')')) {
-                fields.add(i == start ? null : field.toString());
-                field.setLength(0);
-                start = i + 1;
-            } else {
-                field.append(c);
+        further.keySet().retainAll(names);
+        problems.clear();
+        for (String name : names) {
+            DatabaseReader reader = readers.computeIfAbsent(
+                    name,
+                    any -> new DatabaseReader(
+                            sql -> primary.get().queryIn(name, sql), new SqlTable.Reading(name + ".", true)));
+            try {
+                further.put(name, reader.tables());
+            } catch (IllegalStateException e) {
+                problems.put(name, String.valueOf(e.getMessage()));
+            } finally {
+                primary.get().release(name);
             }
         }
-        return fields;
+    }
+
+    @Override
+    public List<String> gaps() {
+        return problems.entrySet().stream()
+                .map(each -> "the database " + each.getKey() + ", which the check of effects could not read: "
+                        + each.getValue())
+                .toList();
     }
 }

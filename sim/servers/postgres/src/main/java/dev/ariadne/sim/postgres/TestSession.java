@@ -29,6 +29,7 @@ final class TestSession {
     private final String database;
     private final Results results = new Results();
     final DirectConnection connection;
+    final boolean isWalSender;
 
     /**
      * Connects as a WAL sender if possible. Such a session can run SQL, but does not count toward {@code max_connections}.
@@ -41,7 +42,8 @@ final class TestSession {
         this.database = database;
         DirectConnection sender = server.connect();
         connection = logIn(sender, "database") ? sender : server.connect();
-        if (connection != sender && !logIn(connection, "false")) {
+        isWalSender = connection == sender;
+        if (!isWalSender && !logIn(connection, "false")) {
             throw new IllegalStateException(server.name() + " rejects the session of the test: " + problem());
         }
     }

@@ -149,9 +149,19 @@ public final class Message {
 
     /** Returns the user that a startup message names, or an empty string. */
     public String user() {
+        return startupParameter("user");
+    }
+
+    /** Returns the database that a startup message selects. */
+    public String database() {
+        String database = startupParameter("database");
+        return database.isEmpty() ? user() : database;
+    }
+
+    private String startupParameter(String name) {
         try {
             return fromStart().readInt() >> 16 == PROTOCOL_3_0 >> 16
-                    ? readParameters().getOrDefault("user", "")
+                    ? readParameters().getOrDefault(name, "")
                     : "";
         } catch (BufferUnderflowException e) {
             return "";

@@ -22,4 +22,12 @@ public interface Server {
 
     /** Runs the test's own statements, in no simulated time. */
     List<List<@Nullable String>> query(String sql);
+
+    /** Runs read-only statements in another database, in no simulated time. The calls up to {@link #release} use one session. */
+    List<List<@Nullable String>> queryIn(String database, String sql);
+
+    /** Closes the session of {@link #queryIn} if a client could miss its connection slot. */
+    void release(String database);
+
+    boolean hasHadClientIn(String database);
 }

@@ -77,6 +77,7 @@ final class ClientSession implements RealServer.Session, Backend.Owner {
             throw Unsupported.rejection(server.name(), "a replication connection", "needs a WAL sender");
         }
         server.createRoleIfMissing(parameters.getOrDefault("user", ""));
+        server.databasesOfClients.add(startup.database());
         backend = server.open(this);
         backend.write(startup.encode());
     }

@@ -57,6 +57,8 @@ public final class PostgresServer implements RealServer, Server {
     private @Nullable Cluster cluster;
     private @Nullable Backends backends;
     private @Nullable DirectSession testSession;
+    private @Nullable DirectSession furtherSession;
+    final Set<String> databasesOfClients = new HashSet<>();
     private long recoveredAtMicros;
     private boolean isClosed;
 
@@ -210,13 +212,41 @@ public final class PostgresServer implements RealServer, Server {
         return bridge.call(self -> testSession().query(sql));
     }
 
+    @Override
+    public List<List<@Nullable String>> queryIn(String database, String sql) {
+        return bridge.call(self -> {
+            if (furtherSession == null || !furtherSession.isOpen()) {
+                furtherSession = openForTest(database);
+            }
+            return furtherSession.query(sql);
+        });
+    }
+
+    @Override
+    public void release(String database) {
+        DirectSession further = furtherSession;
+        furtherSession = null;
+        if (further != null && further.isOpen()) {
+            bridge.call(self -> {
+                further.close();
+                return further;
+            });
+        }
+    }
+
+    @Override
+    public boolean hasHadClientIn(String database) {
+        return databasesOfClients.contains(database);
+    }
+
+    private DirectSession openForTest(String database) throws IOException {
+        return new DirectSession(
+                name(), backends(), database, owner -> backends().openForTest(owner, testSeeds.nextLong()));
+    }
+
     private DirectSession testSession() throws IOException {
         if (testSession == null || !testSession.isOpen()) {
-            testSession = new DirectSession(
-                    name(),
-                    backends(),
-                    settings.database,
-                    owner -> backends().openForTest(owner, testSeeds.nextLong()));
+            testSession = openForTest(settings.database);
         }
         return testSession;
     }

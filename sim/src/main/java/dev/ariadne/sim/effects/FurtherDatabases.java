@@ -1,0 +1,130 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.check.Evidence;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Compares the rows of each operation in the databases that a server has in addition to the test's own. Such a database may belong to another program,
+ * such as an identity provider. It therefore takes no part in the rest of the check, and a difference in it is only a question.
+ */
+@SuppressWarnings("serial")
+final class FurtherDatabases implements Serializable {
+    /** The time that background work gets to remove a difference. */
+    private static final Duration WAIT = Duration.ofSeconds(16);
+
+    /** For each trial, an equal one that has its rows in the further databases. */
+    private final Map<Trial, Trial> twins = new LinkedHashMap<>();
+
+    private final Masks masks = new Masks();
+
+    /** The tables that get different rows from equal operations. */
+    private final Set<String> irregular = new HashSet<>();
+
+    private List<Row> sharedRows = List.of();
+
+    /** The observer's latest snapshot must be from after the trials. */
+    void learn(List<Trial> trials, Observer observer) {
+        observer.withFurtherDatabases(List.of()).ifPresent(snapshot -> {
+            sharedRows = snapshot.sharedRows.named;
+            for (Trial trial : trials) {
+                Trial twin = new Trial(trial.operation, trial.order, trial.pace);
+                twin.rows = rowsOf(trial.operation, snapshot);
+                twins.put(trial, twin);
+            }
+        });
+        var groups = Trial.byOrder(List.copyOf(twins.values()), pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
+        masks.learn(groups);
+        for (List<Trial> group : groups) {
+            Counts first = group.get(0).owned().map(masks::apply);
+            group.forEach(twin ->
+                    irregular.addAll(twin.owned().map(masks::apply).minus(first).tables()));
+        }
+    }
+
+    private static List<Snapshot.Owned> rowsOf(Operation operation, Snapshot snapshot) {
+        return snapshot.rowsOf(operation).stream()
+                .filter(row -> !row.isClaim() && snapshot.reader.isFurther(row.stored().table))
+                .toList();
+    }
+
+    /** @param spare the simulated time that may be spent on waiting */
+    List<Difference> questions(
+            Specification specification,
+            List<Operation> operations,
+            Observer observer,
+            Service service,
+            Duration spare) {
+        if (compare(specification, operations, observer).isEmpty()) {
+            return List.of();
+        }
+        service.idle(spare.compareTo(WAIT) < 0 ? spare : WAIT);
+        observer.snapshot();
+        return Multimaps.asMap(
+                        Multimaps.index(compare(specification, operations, observer), each -> each.diff.evidence()))
+                .values()
+                .stream()
+                .map(cases -> describe(cases.get(0), specification))
+                .toList();
+    }
+
+    private record Case(Operation operation, RowDiff diff) {}
+
+    private List<Case> compare(Specification specification, List<Operation> operations, Observer observer) {
+        Snapshot snapshot = twins.isEmpty()
+                ? null
+                : observer.withFurtherDatabases(sharedRows).orElse(null);
+        List<Case> cases = new ArrayList<>();
+        if (snapshot == null) {
+            return cases;
+        }
+        Masks ofRun = masks.copy();
+        for (Operation operation : operations) {
+            Counts actual = compared(rowsOf(operation, snapshot), ofRun);
+            // The other rows say which orders the operation has had. If none fits, they have their own finding.
+            Counts usual = specification.maskOwned(snapshot.rowsOf(operation).stream()
+                    .filter(row -> !snapshot.reader.isFurther(row.stored().table))
+                    .toList());
+            List<Specification.Effect> permitted = specification.permittedFor(operation).stream()
+                    .filter(effect -> effect.owned().equals(usual))
+                    .toList();
+            if (permitted.stream().allMatch(effect -> twins.containsKey(effect.trial()))) {
+                permitted.stream()
+                        .map(effect -> compared(Objects.requireNonNull(twins.get(effect.trial())).rows, ofRun))
+                        .distinct()
+                        .map(expected -> new RowDiff(expected, actual))
+                        .min(Comparator.comparingInt(RowDiff::distance))
+                        .filter(diff -> !diff.lines.isEmpty())
+                        .ifPresent(diff -> cases.add(new Case(operation, diff)));
+            }
+        }
+        return cases;
+    }
+
+    private Counts compared(List<Snapshot.Owned> rows, Masks ofRun) {
+        return Counts.of(rows.stream().map(row -> ofRun.apply(row.renamed())))
+                .filter(row -> !irregular.contains(row.table()));
+    }
+
+    private static Difference describe(Case found, Specification specification) {
+        List<Operation.Attempt> attempts = found.operation.attempts();
+        int step = attempts.isEmpty() ? 0 : attempts.get(attempts.size() - 1).step;
+        List<String> lines = new ArrayList<>();
+        lines.add("The first such operation is " + found.operation.id + ", whose last request was "
+                + specification.settings.requests().get(step).name() + ".");
+        lines.addAll(found.diff.sideBySide("closest serial order", "this run"));
+        lines.add(
+                "This is harmless if that database only records attempts or belongs to another program, and a bug if the service relies on these rows.");
+        Evidence evidence = found.diff.evidence();
+        return Difference.of(step, "An operation left " + found.diff.summary(), evidence, lines);
+    }
+}
