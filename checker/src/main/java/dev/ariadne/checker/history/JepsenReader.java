@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Events of the nemesis or of process nil are numbered but are not operations. The same applies to an {@code info}
  * event of a named process that has no open operation. If only the completion has the argument, as for a dequeue, the
  * argument is taken from there. Malformed input causes an {@link EdnException} with the line and column. So does a
- * record whose outcome is ambiguous, and a JSON event that has both the type {@code ok} and a failure.
+ * record or a JSON event whose result the reader would certainly misread. An outcome that is merely ambiguous causes a
+ * warning, which only the methods named {@code record} return.
  */
 public final class JepsenReader {
     /** An operation that has not completed. {@code paired} is true if its key was part of its value. */
@@ -75,8 +77,8 @@ public final class JepsenReader {
     /** Whether some operation has its key only in its completion event, and not in its invocation. */
     private boolean late;
 
-    private JepsenReader(TextSource text, boolean keyed, boolean byTime) {
-        this.source = source(text);
+    private JepsenReader(EventSource source, boolean keyed, boolean byTime) {
+        this.source = source;
         this.keyed = keyed;
         this.byTime = byTime;
     }
@@ -91,9 +93,15 @@ public final class JepsenReader {
 
     /** Like {@link #record(String, InputStream, boolean, boolean)}, for a file or a directory of Jepsen's store. */
     public static Recording record(Path file, boolean keyed, boolean byTime) throws IOException {
+        return readings(file, keyed, byTime).usual();
+    }
+
+    /** Like {@link #record(Path, boolean, boolean)}, with all plausible readings. */
+    @Internal
+    public static Readings readings(Path file, boolean keyed, boolean byTime) throws IOException {
         Path history = StoreDirectory.history(file);
         try (InputStream in = Files.newInputStream(history)) {
-            return record(history.toString(), in, keyed, byTime);
+            return readings(history.toString(), in, keyed, byTime);
         }
     }
 
@@ -105,8 +113,14 @@ public final class JepsenReader {
      * @param byTime whether to sort the events by time
      */
     public static Recording record(String source, InputStream in, boolean keyed, boolean byTime) throws IOException {
+        return readings(source, in, keyed, byTime).usual();
+    }
+
+    /** Like {@link #record(String, InputStream, boolean, boolean)}, with all plausible readings. */
+    @Internal
+    public static Readings readings(String source, InputStream in, boolean keyed, boolean byTime) throws IOException {
         try {
-            return new JepsenReader(TextSource.of(source, in), keyed, byTime).recording();
+            return new JepsenReader(source(TextSource.of(source, in)), keyed, byTime).readings();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -128,25 +142,43 @@ public final class JepsenReader {
 
     /** Parses a history. {@code source} is its name in error messages. */
     public static History parse(String source, String text, boolean keyed) {
-        return new JepsenReader(TextSource.of(source, text), keyed, false)
-                .recording()
+        return new JepsenReader(source(TextSource.of(source, text)), keyed, false)
+                .readings()
+                .usual()
                 .history();
     }
 
-    private Recording recording() {
+    private Readings readings() {
+        OperationRecords.StrictEvents strict = null;
         event.keepOthers();
         boolean more = source.read(event);
         if (more && OperationRecords.isOne(event)) {
-            source = OperationRecords.of(source, event.detached(), this::warn);
+            OperationRecords.Events events = OperationRecords.of(source, event.detached(), this::warn);
+            source = events.usual();
+            strict = events.strict();
             more = source.read(event);
         } else if (more && byTime) {
             source = SortedEvents.of(source, event.detached());
             more = source.read(event);
         }
         event.forgetOthers();
-        while (more) {
+        return new Readings(recording(more), strict == null ? null : strictReading(strict));
+    }
+
+    /** Returns null if the reading is malformed, and therefore not plausible. */
+    private Readings.@Nullable Strict strictReading(OperationRecords.StrictEvents strict) {
+        JepsenReader reader = new JepsenReader(strict.events(), keyed, false);
+        try {
+            return new Readings.Strict(reader.recording(reader.source.read(reader.event)), strict.doubt());
+        } catch (EdnException e) {
+            return null;
+        }
+    }
+
+    /** Reads the remaining events. {@code hasEvent} says whether {@link #event} holds the first of them. */
+    private Recording recording(boolean hasEvent) {
+        for (boolean more = hasEvent; more; more = source.read(event)) {
             event();
-            more = source.read(event);
         }
         History history = recorder.history();
         List<String> remarks = new ArrayList<>(clock.remarks());
@@ -266,9 +298,8 @@ public final class JepsenReader {
     }
 
     /**
-     * Rejects an {@code ok} event that also reports an error. In Jepsen's own notation this is only a warning, because
-     * Jepsen defines that the type decides, and its clients attach harmless errors to successful operations. Such a
-     * remark also only warns in JSON, because the history may have been converted.
+     * Warns about an {@code ok} event that also reports an error. Jepsen defines that the type decides, and its clients
+     * attach harmless errors to successful operations. A JSON event is rejected if it states that it had no effect.
      */
     private void checkSuccess(Operation operation, @Nullable Object answer) {
         boolean isWrite = operation.input() != null && RecordedResponse.UPDATES.contains(operation.function());
@@ -292,12 +323,14 @@ public final class JepsenReader {
         String denial = response.denialOfSuccess(answer);
         if (denial == null) {
             response.requireValue();
-            checkSwap(isSwap ? response.doubtAboutSwap() : null, answer);
+            if (isSwap) {
+                checkSwap(response, answer);
+            }
             return;
         }
         String cause = "an event of type ok also has " + denial;
         String remedy = "use the type fail if the operation had no effect, and info if its outcome is unknown";
-        if (!(event.type instanceof Keyword) && !response.hasOnlyRemark()) {
+        if (!(event.type instanceof Keyword) && response.deniesEffect()) {
             throw error(cause + "; " + remedy + ", or remove the member");
         }
         warn("warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy);
@@ -305,15 +338,16 @@ public final class JepsenReader {
 
     /**
      * Handles an {@code ok} event of a compare-and-set with a member that may say that it did not swap. The type decides
-     * in Jepsen's convention, so only a JSON event whose value is a response object is rejected.
+     * in Jepsen's convention, so only a JSON event whose value states a false comparison is rejected.
      */
-    private void checkSwap(@Nullable String doubt, @Nullable Object answer) {
+    private void checkSwap(RecordedResponse response, @Nullable Object answer) {
+        RecordedResponse.Member doubt = response.doubtAboutSwap();
         if (doubt == null) {
             return;
         }
-        String cause = doubt + " in this cas of type ok may be the result of the comparison";
+        String cause = response.text(doubt) + " in this cas of type ok may be the result of the comparison";
         String remedy = "use the type fail or the value false if the comparison was false";
-        if (answer instanceof Map && !(event.type instanceof Keyword)) {
+        if (answer instanceof Map && UnknownMembers.statesMismatch(doubt) && !(event.type instanceof Keyword)) {
             throw error(cause + "; " + remedy);
         }
         warn("warning: " + error(cause).getMessage() + "; all such events count as swaps, so " + remedy);

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.history;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
@@ -48,7 +49,17 @@ final class OperationRecords {
     static final List<String> READS = List.of("read", "get", "dequeue");
 
     /** The names of outputs that programs also use for other things, such as a size or the details of a response. */
-    private static final List<String> AMBIGUOUS_OUTPUT = List.of("response", "reply", "resp", "res", "out");
+    static final List<String> AMBIGUOUS_OUTPUT = List.of("response", "reply", "resp", "res", "out");
+
+    /** The events of the stricter reading, and the first ambiguity that distinguishes it. See {@link Readings}. */
+    record StrictEvents(EventSource events, String doubt) {}
+
+    /** The events of both readings. */
+    record Events(EventSource usual, @Nullable StrictEvents strict) {}
+
+    /** The names under which a read has nothing but its value or its status. */
+    private static final List<String> PLAIN_VALUE =
+            List.of("value", "val", "v", "output", "result", "answer", "returned");
 
     private final EventSource source;
     private final Consumer<String> warnings;
@@ -73,7 +84,7 @@ final class OperationRecords {
     }
 
     /** Converts all records of {@code source}, from which {@code first} has already been read. */
-    static EventSource of(EventSource source, RawEvent first, Consumer<String> warnings) {
+    static Events of(EventSource source, RawEvent first, Consumer<String> warnings) {
         List<RawEvent> records = new ArrayList<>();
         RawEvent record = first;
         do {
@@ -84,7 +95,7 @@ final class OperationRecords {
         return new OperationRecords(source, warnings).events(records);
     }
 
-    private EventSource events(List<RawEvent> records) {
+    private Events events(List<RawEvent> records) {
         // Only calls determine the unit, because some programs give an unfinished operation a huge return time.
         List<?> calls = records.stream().map(record -> timestamp(record, CALL)).toList();
         boolean hasFractions = calls.stream().anyMatch(Double.class::isInstance)
@@ -107,9 +118,38 @@ final class OperationRecords {
         responses.forEach(response -> facts.signals()
                 .computeIfAbsent(response.function(), any -> EnumSet.noneOf(OutcomeSignal.class))
                 .addAll(response.signals()));
+        List<Outcome> outcomes = new ArrayList<>();
+        SetMultimap<String, String> namesOfSuccess = HashMultimap.create();
+        for (int i = 0; i < records.size(); i++) {
+            RecordedResponse response = responses.get(i);
+            outcomes.add(end(records.get(i), response) == null ? response.outcomeWithoutReturn() : response.outcome());
+            if (outcomes.get(i) == Outcome.OK) {
+                namesOfSuccess.putAll(response.function(), response.namesOfSuccess());
+            }
+        }
+        EventSource usual = events(records, responses, outcomes);
+        String doubt = null;
+        for (int i = 0; i < records.size(); i++) {
+            RecordedResponse response = responses.get(i);
+            String warning = response.warning(outcomes.get(i));
+            if (warning != null) {
+                warnings.accept(warning);
+            }
+            if (outcomes.get(i) == Outcome.UNKNOWN
+                    && response.mayHaveSucceeded(namesOfSuccess.get(response.function()))
+                    && end(records.get(i), response) != null) {
+                outcomes.set(i, Outcome.OK);
+                doubt = doubt == null ? response.doubt() : doubt;
+            }
+        }
+        return new Events(usual, doubt == null ? null : new StrictEvents(events(records, responses, outcomes), doubt));
+    }
+
+    private EventSource events(List<RawEvent> records, List<RecordedResponse> responses, List<Outcome> outcomes) {
+        lanes.clear();
         List<RawEvent> events = new ArrayList<>();
         for (int i = 0; i < records.size(); i++) {
-            add(records.get(i), responses.get(i), events);
+            add(records.get(i), responses.get(i), outcomes.get(i), events);
         }
         return SortedEvents.of(source, events);
     }
@@ -160,10 +200,14 @@ final class OperationRecords {
                 new TreeMap<>());
     }
 
-    /** Returns the ambiguous names that never hold the value of a read, if the reads have their values in {@code value}. */
+    /** Returns the ambiguous names that never hold the value of a read, if the reads have their values elsewhere. */
     private static Set<String> notOutputs(List<RawEvent> reads, Set<Object> written) {
         Set<String> names = new HashSet<>();
-        if (reads.stream().anyMatch(read -> written.contains(find(read.others, RecordedResponse.VALUE)))) {
+        boolean hasPlainValue = reads.stream()
+                .map(read -> find(read.others, PLAIN_VALUE))
+                .anyMatch(value -> written.contains(value)
+                        || (!OutcomeSignal.isEmpty(value) && OutcomeSignal.ofStatus(value) == OutcomeSignal.UNCLEAR));
+        if (hasPlainValue) {
             for (String name : AMBIGUOUS_OUTPUT) {
                 List<Object> contents = reads.stream()
                         .filter(read -> read.others.containsKey(name))
@@ -210,27 +254,31 @@ final class OperationRecords {
         return members;
     }
 
-    private void add(RawEvent record, RecordedResponse response, List<RawEvent> events) {
-        Map<String, Object> members = members(record);
-        String function = response.function();
+    /** Returns the return time of an operation, or null if it has not returned. */
+    private @Nullable Long end(RawEvent record, RecordedResponse response) {
         long begin = call(record);
-        Long told = time(record, RETURN);
+        Long end = time(record, RETURN);
         // Go writes zero for a missing time, and porcupine's users give an unfinished operation the largest time.
-        boolean isMissing = told == null || (told <= 0 && begin > 0) || told == Long.MAX_VALUE;
-        Long end = isMissing ? null : told;
-        if (end != null && end < begin) {
+        if (end == null || (end <= 0 && begin > 0) || (end == Long.MAX_VALUE && !response.hasEnded())) {
+            return null;
+        }
+        if (end < begin) {
             throw source.error(
                     record.position, "an operation that returns at " + end + ", before its call at " + begin);
         }
-        String type = switch (end == null ? response.outcomeWithoutReturn() : response.outcome()) {
+        return end;
+    }
+
+    private void add(RawEvent record, RecordedResponse response, Outcome outcome, List<RawEvent> events) {
+        Map<String, Object> members = members(record);
+        String function = response.function();
+        long begin = call(record);
+        Long end = end(record, response);
+        String type = switch (outcome) {
             case OK -> "ok";
             case FAIL -> "fail";
             case UNKNOWN -> "info";
         };
-        String warning = type.equals("ok") ? response.warning() : null;
-        if (warning != null) {
-            warnings.accept(warning);
-        }
         RawEvent call = event(record, members, function, "invoke", begin);
         Object client = lane(find(members, PROCESS), begin, end == null || type.equals("info") ? Long.MAX_VALUE : end);
         call.set("process", client);

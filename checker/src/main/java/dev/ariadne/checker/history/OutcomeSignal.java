@@ -63,6 +63,8 @@ public enum OutcomeSignal {
             Pattern.compile("(err|error)?(none|nil|ok)|null|undefined|noerror|optionalempty|nonetype(none)?|snil");
     private static final Pattern SUCCESS_WORD =
             Pattern.compile("ok|okay|success|successful|succeeded|done|completed?|committed|applied|acked|nocontent");
+    private static final Pattern EFFECT_WORD =
+            Pattern.compile("created|updated|stored|written|saved|deleted|swapped|found|hit");
     private static final Pattern FAILURE_WORD = Pattern.compile("fail|failed|abort|aborted|rejected|rolledback");
     private static final Pattern ERROR_WORD = Pattern.compile("err|error|errored|exception|failure");
     private static final Pattern INDETERMINATE_WORD = Pattern.compile("info|invoke|unknown|indeterminate|maybe|pending"
@@ -70,7 +72,7 @@ public enum OutcomeSignal {
     private static final Pattern MISMATCH_WORD =
             Pattern.compile("(cas|value)?mismatch|(cas|compare|precondition)failed");
     private static final Pattern MISSING_KEY_WORD = Pattern.compile(
-            "(err|error)?(404)?(notfound|missing|absent)(error|exception)?|redisnil|.*(nokey|nosuchkey|unknownkey|nonode"
+            "(err|error)?(404)?(notfound|miss|missing|absent)(error|exception)?|redisnil|.*(nokey|nosuchkey|unknownkey|nonode"
                     + "(exception|error|for).*|keyerror.*|key(?!space|store).*(notfound|doesnotexist).*)");
 
     // These patterns find parts of such values.
@@ -113,6 +115,9 @@ public enum OutcomeSignal {
         if (is(CODE_NAME, name) && isEmpty(value)) {
             return NO_ERROR;
         }
+        if (is(STATUS_NAME, name) && is(EFFECT_WORD, word(value))) {
+            return SUCCESS;
+        }
         if (is(STATUS_NAME, name) || is(CODE_NAME, name)) {
             OutcomeSignal signal = ofStatus(value);
             return signal == UNCLEAR && isTrouble(value) ? ofError(value) : signal;
@@ -131,6 +136,11 @@ public enum OutcomeSignal {
     /** Returns whether a normalized name is that of a flag such as {@code committed}, which a read has no reason to set. */
     static boolean isEffectFlag(String name) {
         return is(EFFECT_NAME, NAME_DECORATION.matcher(name).replaceAll(""));
+    }
+
+    /** Returns whether a normalized name is one such as {@code code}, which programs also use for other data. */
+    static boolean isCode(String name) {
+        return is(CODE_NAME, name);
     }
 
     /** Returns whether a normalized name is that of a flag such as {@code failed} or {@code timeout}. */

@@ -20,20 +20,24 @@ import dev.ariadne.checker.edn.EdnWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the outcome and the output of one operation from the members of its record.
  *
- * <p>Both kinds of mistake change verdicts. A success that is read as indeterminate hides violations, and a timeout
- * that is read as a success or a failure invents them. This class therefore rejects a record whose members are unclear
- * or contradict each other. {@link UnknownMembers} decides whether a member with an unknown name is unclear.
+ * <p>If the members are unclear or contradict each other, only the {@linkplain Member#isStandard standard members}
+ * count, and the record gets a warning. An operation that then counts as successful constrains the history at least as
+ * much as an indeterminate one would. An operation that counts as indeterminate can hide a violation, so it may need a
+ * second reading as a success (see {@link Readings}). A record is rejected only if it evidently has its result in a
+ * member that the reader does not understand, which {@link UnknownMembers} decides.
  */
 final class RecordedResponse {
     /**
@@ -68,7 +72,26 @@ final class RecordedResponse {
         Member(String field, @Nullable Object value, boolean nested) {
             this(field, OperationRecords.normal(field), value, nested);
         }
+
+        /** Returns whether this is an output with a name that programs use for nothing else. */
+        boolean isPlainOutput() {
+            return OUTPUT.contains(name) && !OperationRecords.AMBIGUOUS_OUTPUT.contains(name);
+        }
+
+        /** Returns whether this member always states the outcome, even if its value is unknown. */
+        boolean isStandard() {
+            boolean isWord = value instanceof Boolean || RawEvent.name(value) != null;
+            return !nested && (ERRORS.contains(name) ? value != null : STATUSES.contains(name) && isWord);
+        }
     }
+
+    /** An ambiguous member, and a message that describes the ambiguity and a remedy. */
+    private record Doubt(Member member, String message) {}
+
+    private static final List<String> ERRORS = List.of("error", "err", "exception");
+
+    /** The standard names of a status, in order of priority. */
+    private static final List<String> STATUSES = List.of("status", "outcome", "type", "ok", "success");
 
     /** The functions whose output is not data that a client has stored. */
     static final List<String> UPDATES =
@@ -100,16 +123,17 @@ final class RecordedResponse {
     /** The members without a known meaning. They include the output of an update, which the models mostly ignore. */
     private final List<Member> unknown = new ArrayList<>();
 
-    private final List<Member> unclear = new ArrayList<>();
+    /** The signal of each member that has one. */
+    private final Map<Member, OutcomeSignal> stated = new LinkedHashMap<>();
 
-    /** The members such as {@code committed} that are true or false. */
-    private final List<Member> effectFlags = new ArrayList<>();
+    /** An unknown member that evidently is the value of a read, or the result of a compare-and-set. */
+    private @Nullable Member unknownResult;
 
-    /** An unknown member that may be the value of a read, or the result of a compare-and-set. */
-    private @Nullable Member possibleResult;
+    /** A member that resembles an outcome but does not count. */
+    private @Nullable Member ignored;
 
-    /** An unknown flag that is probably harmless, so that it only causes a warning. */
-    private @Nullable Member ignoredFlag;
+    /** The reason why {@link #outcome} has used only the standard members. */
+    private @Nullable Doubt doubt;
 
     private boolean hasEnvelope;
     private boolean hasOutputMember;
@@ -157,7 +181,7 @@ final class RecordedResponse {
      */
     private @Nullable Member firstUnclear() {
         Member success = signals.get(SUCCESS);
-        for (Member member : unclear) {
+        for (Member member : membersWith(UNCLEAR)) {
             if (success == null) {
                 return member;
             }
@@ -169,13 +193,17 @@ final class RecordedResponse {
         return null;
     }
 
-    /** Returns whether the content of an output is a written value, or is an object that can hold a value. */
+    private List<Member> membersWith(OutcomeSignal signal) {
+        return stated.keySet().stream()
+                .filter(member -> stated.get(member) == signal)
+                .toList();
+    }
+
+    /** Returns whether the content of an output is an object that can hold a value. */
     static boolean holdsValue(@Nullable Object content, Set<Object> written) {
-        return written.contains(content)
-                || (content instanceof Map<?, ?> parts
-                        && (parts.values().stream().anyMatch(written::contains)
-                                || names(parts).stream()
-                                        .anyMatch(name -> OUTPUT.contains(name) || VALUE.contains(name))));
+        return (content instanceof Map<?, ?> parts
+                && (parts.values().stream().anyMatch(written::contains)
+                        || names(parts).stream().anyMatch(name -> OUTPUT.contains(name) || VALUE.contains(name))));
     }
 
     static boolean isOutput(String field) {
@@ -185,7 +213,9 @@ final class RecordedResponse {
     private void add(Member member) {
         String name = member.name();
         Object value = member.value;
-        if (OUTPUT.contains(name) && value instanceof Map<?, ?> parts && isEnvelope(parts)) {
+        if (file.isHarmless.test(function, member)) {
+            ignore(member);
+        } else if (OUTPUT.contains(name) && value instanceof Map<?, ?> parts && isEnvelope(parts)) {
             hasEnvelope |= !file.notOutputs.contains(name);
             addParts(parts);
         } else if (OUTPUT.contains(name) || (member.nested && VALUE.contains(name))) {
@@ -203,16 +233,12 @@ final class RecordedResponse {
     }
 
     private void addOther(Member member) {
-        if (file.isHarmless.test(function, member)) {
-            return;
-        }
         String name = member.name();
         Object value = member.value;
         OutcomeSignal signal = OutcomeSignal.of(member.field, value);
-        if ((signal == SUCCESS || signal == NOT_OK) && OutcomeSignal.isEffectFlag(name)) {
-            effectFlags.add(member);
-        }
-        if (signal != NONE || (Boolean.FALSE.equals(value) && OutcomeSignal.isFailureFlag(name))) {
+        if (isCas() && signal == UNCLEAR && member.isStandard() && UnknownMembers.isConflict(value)) {
+            signal(FAILURE, member); // neither a false comparison nor a conflict of transactions has an effect
+        } else if (signal != NONE || (Boolean.FALSE.equals(value) && OutcomeSignal.isFailureFlag(name))) {
             signal(signal, member);
         } else if (value instanceof Map<?, ?> parts && !OperationRecords.describesCall(name) && hasError(parts)) {
             signal(UNCLEAR, member);
@@ -260,6 +286,9 @@ final class RecordedResponse {
     /** Returns the signal of an output that is a status, such as {@code "result": "timeout"}, and NONE for data. */
     private OutcomeSignal statusIn(Member output) {
         Object value = output.value;
+        if (isCas() && value instanceof Boolean) {
+            return NONE; // the result of the comparison, even if the writes have a status in this member
+        }
         boolean isResult = RESULT.contains(output.name());
         // A number can be a count or a concatenation, so it is an HTTP status only if the writes have such statuses.
         boolean isCandidate = OutcomeSignal.isNumeric(value)
@@ -296,8 +325,8 @@ final class RecordedResponse {
                 || (signal == MISSING_SOMETHING && !isRead())
                 || (signal == MISMATCH && !isCas());
         signals.putIfAbsent(isIrrelevant ? ERROR : signal, member);
-        if (signal == UNCLEAR) {
-            unclear.add(member);
+        if (signal != NONE) {
+            stated.put(member, isIrrelevant ? ERROR : signal);
         }
     }
 
@@ -309,12 +338,8 @@ final class RecordedResponse {
         return unknown;
     }
 
-    List<Member> unclearMembers() {
-        return unclear;
-    }
-
-    List<Member> effectFlags() {
-        return effectFlags;
+    Map<Member, OutcomeSignal> statedMembers() {
+        return stated;
     }
 
     /** Returns the member that states the success with a word, such as {@code "result": "ok"}. */
@@ -338,6 +363,10 @@ final class RecordedResponse {
         return isCas() && !hasFlag && !statesMismatch() && !(output instanceof Boolean || output instanceof List);
     }
 
+    List<Member> outputs() {
+        return outputs;
+    }
+
     boolean isOutput(Member member) {
         return outputs.contains(member);
     }
@@ -347,64 +376,139 @@ final class RecordedResponse {
         return isRead() && !OutcomeSignal.isEmpty(value) && file.written.contains(value);
     }
 
-    /** Returns whether this is a read without a member for its value, and the given member could hold that value. */
+    /** Returns whether this is a read without a member for its value, and the given member holds a written value. */
     boolean couldHoldValue(Member member) {
-        if (!isRead() || hasOutputMember) {
-            return false;
-        }
-        return member.nested
-                ? !OutcomeSignal.isEmpty(member.value)
-                : file.written.contains(member.value) && !record.hasValue() && OperationRecords.input(record) == null;
+        return isRead()
+                && !hasOutputMember
+                && file.written.contains(member.value)
+                && (member.nested
+                        ? !OutcomeSignal.isEmpty(member.value)
+                        : !record.hasValue() && OperationRecords.input(record) == null);
     }
 
-    void markAsPossibleResult(Member member) {
-        possibleResult = member;
+    void markAsResult(Member member) {
+        unknownResult = member;
     }
 
-    void markAsIgnoredFlag(Member member) {
-        ignoredFlag = member;
+    /** Notes a member for a warning. */
+    void ignore(Member member) {
+        ignored = ignored == null ? member : ignored;
     }
 
-    /** Returns the warning for a successful operation with a flag that the reader has ignored, or null. */
+    /** Describes the ambiguity that {@link #outcome} has found, with its line and a remedy, or returns null. */
     @Nullable
-    String warning() {
-        if (ignoredFlag == null || (has(SUCCESS) && !isCas())) {
+    String doubt() {
+        return doubt == null ? null : error(doubt.message).getMessage();
+    }
+
+    /** Returns the warning for an operation with the given outcome, or null if its record is clear. */
+    @Nullable
+    String warning(Outcome outcome) {
+        String counts = "this " + function + " counts as "
+                + switch (outcome) {
+                    case OK -> "successful";
+                    case FAIL -> "failed";
+                    case UNKNOWN -> "indeterminate";
+                };
+        if (doubt != null) {
+            return "warning: " + doubt() + "; " + counts;
+        }
+        if (ignored == null || outcome != Outcome.OK || (has(SUCCESS) && !isCas())) {
             return null;
         }
-        String cause =
-                "the member " + text(ignoredFlag) + " is ignored, and this " + function + " counts as successful";
-        return "warning: " + error(cause).getMessage() + "; if that member states the outcome, add "
+        return "warning: "
+                + error("the member " + text(ignored) + " is ignored, and " + counts)
+                        .getMessage() + "; if that member states the outcome, add "
                 + source.field(isCas() ? "swapped" : "status");
     }
 
-    /** Returns the outcome of an operation that has returned, or throws if the record does not determine it. */
+    /** Returns the outcome of an operation that has returned. */
     Outcome outcome() {
         Member trouble = first(INDETERMINATE, FAILURE, ERROR);
         Member success = signals.get(SUCCESS);
         Member denial = trouble != null || isCas() ? trouble : signals.get(NOT_OK);
         if (success != null && denial != null && !has(MISSING_KEY) && !has(MISMATCH)) {
-            throw error(text(success) + " contradicts " + text(denial) + "; remove the member that is wrong");
+            return resolve(new Doubt(
+                    success, text(success) + " contradicts " + text(denial) + "; remove the member that is wrong"));
         }
-        if (has(INDETERMINATE)) {
-            return Outcome.UNKNOWN;
-        }
-        if (has(MISSING_KEY) || has(MISMATCH)) {
+        if (!has(INDETERMINATE) && (has(MISSING_KEY) || has(MISMATCH))) {
             return Outcome.OK;
         }
-        reject(signals.get(MISSING_SOMETHING), "a missing key or an error");
+        Member absence = signals.get(MISSING_SOMETHING);
+        if (absence != null && !has(INDETERMINATE)) {
+            return resolve(absence, "a missing key or an error");
+        }
         if (trouble != null) {
-            return hadNoEffect() ? Outcome.FAIL : Outcome.UNKNOWN;
+            Member error = first(INDETERMINATE, ERROR);
+            if (error == null || (hadNoEffect() && !has(INDETERMINATE))) {
+                return Outcome.FAIL;
+            }
+            return standardOutcome() == Outcome.FAIL ? resolve(error, "that the response was lost") : Outcome.UNKNOWN;
         }
         Member notOk = signals.get(NOT_OK);
         if (notOk != null && success == null) {
             return outcomeOfFalseFlag(notOk);
         }
-        reject(firstUnclear(), "a success, a failure or an unknown outcome");
-        if (possibleResult != null && isCas()) {
-            throw error(text(possibleResult) + " in this cas may be the result of the comparison; add "
+        Member unclear = firstUnclear();
+        Outcome outcome = unclear == null ? Outcome.OK : resolve(unclear, "a success, a failure or an unknown outcome");
+        if (outcome == Outcome.OK && unknownResult != null && isCas()) {
+            throw error(text(unknownResult) + " in this cas may be the result of the comparison; add "
                     + source.field("swapped") + " with the value true or false");
         }
-        return Outcome.OK;
+        return outcome;
+    }
+
+    private Outcome resolve(Member ambiguous, String meanings) {
+        return resolve(new Doubt(
+                ambiguous,
+                text(ambiguous) + " in this " + function + " can mean " + meanings
+                        + "; replace it with a " + source.field("status")
+                        + " of \"ok\", \"fail\" (no effect) or \"unknown\","
+                        + " or rename it if it is not an outcome"));
+    }
+
+    private Outcome resolve(Doubt ambiguity) {
+        doubt = ambiguity;
+        return standardOutcome();
+    }
+
+    /** Returns the outcome that the standard members state. An error has priority, and then the first status. */
+    private Outcome standardOutcome() {
+        Member status = stated.keySet().stream()
+                .filter(member -> member.isStandard() && stated.get(member) != NO_ERROR)
+                .min(Comparator.comparingInt(member -> STATUSES.indexOf(member.name)))
+                .orElse(null);
+        if (status == null || stated.get(status) == SUCCESS) {
+            return Outcome.OK;
+        }
+        String word = String.valueOf(RawEvent.name(status.value)).toLowerCase(Locale.ROOT);
+        return stated.get(status) == FAILURE && word.startsWith("fail") ? Outcome.FAIL : Outcome.UNKNOWN;
+    }
+
+    /** Returns the names of the members that state the success, if {@link #outcome} has found no ambiguity. */
+    List<String> namesOfSuccess() {
+        return stated.keySet().stream()
+                .filter(member -> doubt == null && (stated.get(member) == SUCCESS || stated.get(member) == NO_ERROR))
+                .map(Member::name)
+                .toList();
+    }
+
+    /**
+     * Returns whether an operation that counts as indeterminate has plausibly succeeded. A program that writes a known
+     * value for a success uses other values of that member for failures, unless they state a negative result.
+     *
+     * @param namesOfSuccess the members with which other operations of this function state their success
+     */
+    boolean mayHaveSucceeded(Set<String> namesOfSuccess) {
+        if (doubt == null) {
+            return false;
+        }
+        // A write has no negative result, so a flag that varies in writes states errors.
+        boolean flagStatesErrors =
+                Stream.of("put", "write").anyMatch(write -> occurs(write, NOT_OK) && occurs(write, SUCCESS));
+        boolean mayBeNegative = has(MISSING_SOMETHING)
+                || (has(NOT_OK) && !has(SUCCESS) && !flagStatesErrors && (isCas() || observesKey()));
+        return mayBeNegative || returnsWrittenValue() || !namesOfSuccess.contains(doubt.member.name);
     }
 
     /** Programs write "failed" next to any exception that they catch, so that word then proves nothing. */
@@ -418,17 +522,24 @@ final class RecordedResponse {
         boolean mayBeResult = flag.nested || has(NO_ERROR);
         if (isCas()) {
             boolean isResult = mayBeResult && !has(UNCLEAR) && !Boolean.TRUE.equals(firstOutput());
-            reject(isResult ? null : flag, "a false comparison, which needs \"output\": false, or an error");
-            return Outcome.OK;
+            if (isResult) {
+                return Outcome.OK;
+            }
+            resolve(flag, "a false comparison, which needs \"output\": false, or an error");
+            return Boolean.TRUE.equals(firstOutput()) ? standardOutcome() : Outcome.UNKNOWN;
         }
-        reject(observesKey() && mayBeResult ? flag : null, "a missing key or an error");
-        boolean mayBeUnused = mayBeResult && !occurs(function, SUCCESS);
-        reject(mayBeUnused ? flag : null, "a failure or an unused field, because it is never true for this function");
-        // Any other output may be the exception that the program has caught.
-        if (isRead() && !outputs.isEmpty() && returnsWrittenValue()) {
-            throw error(text(flag) + " contradicts " + text(outputs.get(0)) + "; remove the member that is wrong");
+        if (observesKey() && mayBeResult) {
+            return resolve(flag, "a missing key or an error");
+        }
+        if (!occurs(function, SUCCESS) && (mayBeResult || returnsWrittenValue())) {
+            return resolve(flag, "a failure or an unused field, because it is never true for this function");
         }
         return Outcome.UNKNOWN;
+    }
+
+    /** Returns whether the record shows that the operation has ended, regardless of its return time. */
+    boolean hasEnded() {
+        return has(SUCCESS) || has(FAILURE) || returnsWrittenValue();
     }
 
     Set<OutcomeSignal> signals() {
@@ -439,7 +550,9 @@ final class RecordedResponse {
     Outcome outcomeWithoutReturn() {
         Member success = signals.get(SUCCESS);
         if (success != null) {
-            throw error("the operation has " + text(success) + " but no return time; add " + source.field("return"));
+            doubt = new Doubt(
+                    success,
+                    "the operation has " + text(success) + " but no return time; add " + source.field("return"));
         }
         return Outcome.UNKNOWN;
     }
@@ -449,7 +562,7 @@ final class RecordedResponse {
     Object output(@Nullable Object value) {
         Object output = outputs.isEmpty() && !hasEnvelope && isRead() ? value : firstOutput();
         if (isCas()) {
-            if (has(MISMATCH) || has(NOT_OK)) {
+            if (has(MISMATCH) || (has(NOT_OK) && !(doubt != null && Boolean.TRUE.equals(output)))) {
                 return output instanceof List ? output : false;
             }
             // A success next to an unknown output may describe only the request.
@@ -457,15 +570,16 @@ final class RecordedResponse {
             boolean isExplicit = output instanceof Boolean || output instanceof List;
             return success != null && !isExplicit && (output == null || success.nested) ? true : output;
         }
-        if (observesKey() && (has(MISSING_KEY) || (has(NOT_FOUND) && setsPresence()))) {
-            if (isRead() && !OutcomeSignal.isEmpty(output) && file.written.contains(output)) {
-                throw error("the key is reported as missing, but the read returns " + EdnWriter.excerpt(output)
-                        + "; remove the member that is wrong");
+        Member absence = has(NOT_FOUND) && setsPresence() ? signals.get(NOT_FOUND) : signals.get(MISSING_KEY);
+        if (observesKey() && absence != null) {
+            boolean isNeverFound = !has(MISSING_KEY) && !occurs(function, FOUND);
+            if (!returnsWrittenValue() && !(isRead() && isNeverFound && !OutcomeSignal.isEmpty(output))) {
+                return isRead() ? null : Boolean.FALSE;
             }
-            return isRead() ? null : Boolean.FALSE;
+            ignore(absence);
         }
-        if (output == null && isRead() && possibleResult != null) {
-            throw error("the read has " + text(possibleResult) + " but no " + source.field("value")
+        if (output == null && isRead() && unknownResult != null) {
+            throw error("the read has " + text(unknownResult) + " but no " + source.field("value")
                     + "; give that name to the value that was read, and use null for a missing key");
         }
         return function.equals("delete") && has(FOUND) ? true : output;
@@ -483,10 +597,14 @@ final class RecordedResponse {
 
     /** Rejects the event of a read that has its result in an output, because it would count as a read of nil. */
     void requireValue() {
-        if (isRead() && !record.hasValue() && !outputs.isEmpty()) {
+        if (isRead() && !record.hasValue() && hasPlainOutput()) {
             throw error("the event has " + text(outputs.get(0)) + " but no " + source.field("value")
                     + "; give that name to the value that was read");
         }
+    }
+
+    private boolean hasPlainOutput() {
+        return !outputs.isEmpty() && (outputs.get(0).nested || outputs.get(0).isPlainOutput());
     }
 
     /** Describes a member that contradicts the type {@code ok} of an event, or returns null if there is none. */
@@ -503,27 +621,29 @@ final class RecordedResponse {
         return denial == null ? null : text(denial);
     }
 
-    /** Describes an unknown member that may say that the comparison of a compare-and-set was false, or returns null. */
+    /** Returns an unknown member that may say that the comparison of a compare-and-set was false, or null. */
     @Nullable
-    String doubtAboutSwap() {
+    Member doubtAboutSwap() {
         return unknown.stream()
                 .filter(member -> lacksComparisonResult() && !UnknownMembers.isCircumstance(member.name))
                 .filter(member -> member.nested || isOutput(member) || member.value instanceof Boolean)
                 .filter(member -> Boolean.FALSE.equals(OutcomeSignal.asFlag(member.value)))
-                .map(this::text)
-                .findFirst()
+                .max(Comparator.comparing(UnknownMembers::statesMismatch))
                 .orElse(null);
     }
 
-    /** Returns whether the only denial of a success is a former keyword of a Jepsen client, such as {@code "already-exists"}. */
-    boolean hasOnlyRemark() {
-        Member error = signals.get(ERROR);
-        return error != null
-                && error.value instanceof String text
-                && text.matches("[a-z]+(-[a-z]+)+")
-                && OutcomeSignal.ofStatus(text) == UNCLEAR
-                && !OutcomeSignal.isTrouble(error.value)
-                && first(INDETERMINATE, FAILURE, NOT_OK, MISMATCH) == null;
+    /** Returns whether an update states that it had no effect, so that the type {@code ok} could hide a violation. */
+    boolean deniesEffect() {
+        boolean hasFalseOutput = isCas() && hasPlainOutput() && Boolean.FALSE.equals(firstOutput());
+        return hasFalseOutput
+                || stated.keySet().stream()
+                        .filter(member -> !isRead() && !OutcomeSignal.isCode(member.name))
+                        .filter(member -> !OperationRecords.AMBIGUOUS_OUTPUT.contains(member.name))
+                        .anyMatch(member -> switch (stated.getOrDefault(member, NONE)) {
+                            case FAILURE, MISMATCH -> true;
+                            case NOT_OK -> isCas() && !OutcomeSignal.isEffectFlag(member.name);
+                            default -> false;
+                        });
     }
 
     private @Nullable Object firstOutput() {
@@ -555,16 +675,7 @@ final class RecordedResponse {
         return null;
     }
 
-    /** Throws if there is an ambiguous member. */
-    private void reject(@Nullable Member ambiguous, String meanings) {
-        if (ambiguous != null) {
-            throw error(text(ambiguous) + " in this " + function + " can mean " + meanings + "; replace it with a "
-                    + source.field("status") + " of \"ok\", \"fail\" (no effect) or \"unknown\","
-                    + " or rename it if it is not an outcome");
-        }
-    }
-
-    private String text(Member member) {
+    String text(Member member) {
         String value = member.value == null ? "null" : EdnWriter.excerpt(member.value);
         return source.field(member.field) + " = " + value;
     }

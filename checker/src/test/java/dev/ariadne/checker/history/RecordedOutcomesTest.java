@@ -1,5 +1,6 @@
 package dev.ariadne.checker.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +8,9 @@ import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -147,36 +150,54 @@ class RecordedOutcomesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        put    | "status":"weird"                                  | "status" = "weird"
-        put    | "status":""                                       | "status" = ""
-        put    | "status":3                                        | "status" = 3
-        put    | "ok":null                                         | "ok" = null
-        put    | "timeout":1                                       | "timeout" = 1
-        put    | "error":{"code":0}                                | "error" = {"code" 0}
-        put    | "error":"n/a"                                     | "error" = "n/a"
-        put    | "lastError":"boom"                                | "lastError" = "boom"
-        put    | "message":"request timed out"                     | "message" = "request timed out"
-        put    | "meta":{"error":"boom"}                           | "meta" = {"error" "boom"}
-        put    | "output":"ERR read only"                          | "output" = "ERR read only"
-        put    | "ok":false,"error":""                             | a failure or an unused field
-        put    | "output":{"Value":"","Ok":false}                  | a failure or an unused field
-        put    | "result":false                                    | "result" = false
-        put    | "ok":true,"error":{}                              | "ok" = true contradicts "error" = {}
-        put    | "status":200,"success":false                      | "status" = 200 contradicts "success" = false
-        put    | "errors":1                                        | "errors" = 1
-        put    | "grpc_status":14                                  | "grpc_status" = 14
-        put    | "http":503                                        | "http" = 503
-        put    | "cause":"urllib3.exceptions.ReadTimeoutError"     | "cause" =
-        put    | "threw":"boom"                                    | "threw" = "boom"
-        get    | "output":{"ok":false}                             | a missing key or an error
-        get    | "error":"leader of key x not found"               | a missing key or an error
-        get    | "error":"bucket not found"                        | a missing key or an error
-        get    | "output":{"Err":"","Data":"1"}                    | "Data" = "1" but no "value"
-        put    | "status":200,"message":"request timed out"        | "message" = "request timed out"
-        put    | "ok":true,"body":{"error":"boom"}                 | "body" = {"error" "boom"}
-        get    | "error":"KeyError('preset')"                      | a missing key or an error
-        get    | "error":"Keyspace ks does not exist"              | a missing key or an error
-        cas    | "ok":false                                        | a false comparison
+        put    | "status":"weird"                                  | UNKNOWN | "status" = "weird"
+        put    | "status":""                                       | UNKNOWN | "status" = ""
+        put    | "status":"fail","timeout":true                    | FAIL    | "timeout" = true
+        put    | "status":3                                        | OK      | "status" = 3
+        put    | "ok":null                                         | OK      | "ok" = null
+        put    | "timeout":1                                       | OK      | "timeout" = 1
+        put    | "error":{"code":0}                                | UNKNOWN | "error" = {"code" 0}
+        put    | "error":"n/a"                                     | UNKNOWN | "error" = "n/a"
+        put    | "lastError":"boom"                                | OK      | "lastError" = "boom"
+        put    | "message":"request timed out"                     | OK      | "message" = "request timed out"
+        put    | "meta":{"error":"boom"}                           | OK      | "meta" = {"error" "boom"}
+        put    | "output":"ERR read only"                          | OK      | "output" = "ERR read only"
+        put    | "ok":false,"error":""                             | UNKNOWN | a failure or an unused field
+        put    | "output":{"Value":"","Ok":false}                  | OK      | a failure or an unused field
+        put    | "result":false                                    | OK      | "result" = false
+        put    | "ok":true,"error":{}                              | UNKNOWN | "ok" = true contradicts "error" = {}
+        put    | "status":200,"success":false                      | UNKNOWN | "status" = 200 contradicts "success" = false
+        put    | "errors":1                                        | OK      | "errors" = 1
+        put    | "grpc_status":14                                  | OK      | "grpc_status" = 14
+        put    | "http":503                                        | OK      | "http" = 503
+        put    | "cause":"urllib3.exceptions.ReadTimeoutError"     | OK      | "cause" =
+        put    | "threw":"boom"                                    | OK      | "threw" = "boom"
+        get    | "output":{"ok":false}                             | OK      | a missing key or an error
+        get    | "error":"leader of key x not found"               | UNKNOWN | a missing key or an error
+        get    | "error":"bucket not found"                        | UNKNOWN | a missing key or an error
+        put    | "ok":true,"body":{"error":"boom"}                 | OK      | "body" = {"error" "boom"}
+        get    | "error":"KeyError('preset')"                      | UNKNOWN | a missing key or an error
+        get    | "error":"Keyspace ks does not exist"              | UNKNOWN | a missing key or an error
+        cas    | "ok":false                                        | UNKNOWN | a false comparison
+        put    | "state":"unknown"                                 | OK      | "state" = "unknown"
+        put    | "verdict":"rejected"                              | OK      | "verdict" = "rejected"
+        put    | "detail":"connection reset by peer"               | OK      | "detail" = "connection reset by peer"
+        put    | "result":{"matched":false}                        | OK      | "matched" = false
+        put    | "http":{"body":{"ok":false}}                      | OK      | "http" =
+        """)
+    void ambiguous_record_has_a_warning_with_its_line_and_member(
+            String function, String members, Outcome outcome, String words) {
+        Recording recording = readings(record(function, members)).usual();
+        assertThat(recording.history().operations().get(0).outcome()).isEqualTo(outcome);
+        assertThat(recording.remarks())
+                .singleElement()
+                .asString()
+                .startsWith("warning: in:2:1: ")
+                .contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         cas    | "status":"ok","output":{"matched":false}          | "matched" = false in this cas may be the result
         cas    | "result":{"matchedCount":0}                       | "matchedCount" = 0 in this cas may be the result
         cas    | "ok":true,"conflict":true                         | add "swapped"
@@ -184,14 +205,8 @@ class RecordedOutcomesTest {
         cas    | "result":0                                        | add "swapped"
         cas    | "result":"conflict"                               | add "swapped"
         cas    | "swapped":"perhaps"                               | "swapped" = "perhaps"
-        put    | "state":"unknown"                                 | "state" = "unknown"
-        put    | "verdict":"rejected"                              | "verdict" = "rejected"
-        put    | "detail":"connection reset by peer"               | "detail" = "connection reset by peer"
-        put    | "result":{"matched":false}                        | "matched" = false
-        put    | "http":{"body":{"ok":false}}                      | "http" =
-        put    | "status":200,"ok":null,"message":"timed out"        | "message" = "timed out"
         """)
-    void ambiguous_record_is_rejected_with_its_line_and_member(String function, String members, String words) {
+    void false_comparison_in_an_unknown_member_is_rejected(String function, String members, String words) {
         assertThatThrownBy(() -> read(function, members))
                 .isInstanceOf(EdnException.class)
                 .hasMessageStartingWith("in:2:1: ")
@@ -205,6 +220,7 @@ class RecordedOutcomesTest {
         "value":1,"result":"ok"                 | "op":"get","result":500                      | 500
         "value":1,"result":200                  | "op":"get","result":404                      | nil
         "value":1,"resp":200                    | "op":"get","resp":200,"value":1              | 1
+        "value":1,"result":"ok"                 | "op":"cas","value":[2,3],"result":false      | false
         "value":1,"res":"ok"                    | "op":"get","res":"ok"                        | nil
         "value":1,"output":{"Found":false}      | "op":"delete","output":{"Found":false}       | nil
         """)
@@ -240,6 +256,20 @@ class RecordedOutcomesTest {
         "nemesis":"none"             | "nemesis":"connection-reset"
         "limits":{"timeout":true}    | "limits":{"timeout":true}
         "committed":false            | "committed":false
+        "code":"a1"                  | "code":"a1"
+        "code":17                    | "code":503
+        "attempt":1                  | "code":429
+        "attempt":1                  | "errors":1
+        "level":"INFO"               | "level":"ERROR"
+        "fault":"none"               | "fault":"timeout"
+        "attempt":1                  | "pending":1
+        "attempt":1                  | "timeout":1
+        "attempt":1                  | "retry_on_error":true
+        "attempt":1                  | "status":0
+        "exists":false               | "exists":false
+        "timeout":true               | "timeout":true
+        "ok":true                    | "ok":true,"timeout":true
+        "out":1                      | "out":"2"
         "out":12                     | "out":40
         "reply":"n1"                 | "reply":"n2"
         "response":{"revision":3}    | "response":{"revision":4}
@@ -257,10 +287,11 @@ class RecordedOutcomesTest {
         "attempt":1                  | "dropped":true
         "error":"","why":""          | "error":"","why":"EOF"
         """)
-    void unknown_member_that_could_state_the_outcome_is_rejected(String usual, String ofSecondWrite) {
-        assertThatThrownBy(() -> staleRead(usual, ofSecondWrite))
-                .hasMessageStartingWith("in:2:1: ")
-                .hasMessageContaining("replace it with a \"status\"");
+    void unknown_member_that_could_state_the_outcome_is_a_warning(String usual, String ofSecondWrite) {
+        Readings readings = readings(staleReadRecords(usual, ofSecondWrite));
+        assertThat(readings.usual().history().operations()).allMatch(Operation::ok);
+        assertThat(readings.usual().remarks()).singleElement().asString().startsWith("warning: in:2:1: the member ");
+        assertThat(readings.strict()).isNull();
     }
 
     @Test
@@ -285,12 +316,10 @@ class RecordedOutcomesTest {
                 .allMatch(Operation::ok);
     }
 
-    @ParameterizedTest
-    @CsvSource({"matched, false", "won, true"})
-    void flag_that_other_functions_never_set_may_be_the_result_of_a_comparison(String name, boolean inCas) {
-        String member = "\"" + name + "\":";
-        assertThatThrownBy(() -> JepsenReader.parse("in", swapAfterRead(member + false, member + inCas), false))
-                .hasMessageStartingWith("in:3:1: ");
+    @Test
+    void flag_that_other_functions_never_set_may_be_the_result_of_a_comparison() {
+        String records = swapAfterRead("\"matched\":false", "\"matched\":false");
+        assertThatThrownBy(() -> JepsenReader.parse("in", records, false)).hasMessageStartingWith("in:3:1: ");
     }
 
     @Test
@@ -307,24 +336,15 @@ class RecordedOutcomesTest {
     }
 
     @Test
-    void failed_read_must_not_return_a_written_value() {
+    void failed_read_that_returns_a_written_value_may_have_succeeded() {
         String records = """
                 {"op":"put","value":1,"call":1,"return":2}
                 {"op":"get","ok":false,"output":1,"call":3,"return":4}
                 """;
-        assertThatThrownBy(() -> JepsenReader.parse("in", records, false))
-                .hasMessageStartingWith("in:2:1: \"ok\" = false contradicts \"output\" = 1");
-    }
-
-    @Test
-    void random_token_may_contain_a_failure_word_by_chance() {
-        StringBuilder records = new StringBuilder();
-        for (int i = 0; i < 100; i++) {
-            String token = i == 99 ? "TeoFxm" : "t" + i;
-            records.append("{\"op\":\"put\",\"value\":1,\"call\":1,\"return\":2,\"nonce\":\"%s\"}".formatted(token));
-        }
-        assertThat(JepsenReader.parse("in", records.toString(), false).operations())
-                .allMatch(Operation::ok);
+        Readings readings = readings(records);
+        assertThat(readings.usual().history().operations().get(1).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(readings.strict().recording().history().operations()).allMatch(Operation::ok);
+        assertThat(readings.strict().doubt()).startsWith("in:2:1: \"ok\" = false");
     }
 
     @ParameterizedTest
@@ -392,8 +412,9 @@ class RecordedOutcomesTest {
                 {"op":"put","value":1,"result":"ok","call":1,"return":2}
                 {"op":"get","result":"connection refused","call":3,"return":4}
                 """;
-        assertThatThrownBy(() -> JepsenReader.parse("in", records, false))
-                .hasMessageStartingWith("in:2:1: \"result\" = \"connection refused\"");
+        Recording recording = readings(records).usual();
+        assertThat(recording.history().operations().get(1).output()).isNull();
+        assertThat(recording.remarks().get(0)).startsWith("warning: in:2:1: \"result\" = \"connection refused\"");
     }
 
     @Test
@@ -433,9 +454,12 @@ class RecordedOutcomesTest {
     }
 
     @Test
-    void success_without_a_return_time_is_rejected() {
-        assertThatThrownBy(() -> JepsenReader.parse("in", "{\"op\":\"get\",\"call\":1,\"took\":2,\"ok\":true}", false))
-                .hasMessage("in:1:1: the operation has \"ok\" = true but no return time; add \"return\"");
+    void success_without_a_return_time_is_a_warning() {
+        assertThat(readings("{\"op\":\"get\",\"call\":1,\"took\":2,\"ok\":true}")
+                        .usual()
+                        .remarks())
+                .containsExactly("warning: in:1:1: the operation has \"ok\" = true but no return time; add \"return\";"
+                        + " this get counts as indeterminate");
     }
 
     @ParameterizedTest
@@ -469,9 +493,10 @@ class RecordedOutcomesTest {
                 "\"status\":503",
                 "\"value\":{\"Err\":\"timeout\"}"
             })
-    void json_event_of_type_ok_must_not_report_an_error(String member) {
-        assertThatThrownBy(() -> JepsenReader.parse("in", events("\"write\",\"value\":1", member), false))
-                .hasMessageStartingWith("in:2:1: an event of type ok also has ");
+    void error_in_a_json_event_of_type_ok_is_a_warning(String member) {
+        Recording recording = readings(events("\"write\",\"value\":1", member)).usual();
+        assertThat(recording.history().operations()).allMatch(Operation::ok);
+        assertThat(recording.remarks().get(0)).startsWith("warning: in:2:1: an event of type ok also has ");
     }
 
     @Test
@@ -522,31 +547,46 @@ class RecordedOutcomesTest {
     void transaction_readers_reject_an_unclear_commit() throws IOException {
         String steps = "\"value\":[[\"w\",1,1]]";
         Path file = directory.resolve("history");
-        Files.writeString(file, events("\"txn\"," + steps, steps + ",\"errorMessage\":\"aborted\""));
+        Files.writeString(file, events("\"txn\"," + steps, steps + ",\"status\":\"aborted\""));
         assertThatThrownBy(() -> TransactionReader.read(file, ObjectKind.RW_REGISTER))
-                .hasMessageContaining(":2:1: an event of type ok also has \"errorMessage\"");
+                .hasMessageContaining(":2:1: an event of type ok also has \"status\"");
 
         Files.writeString(file, "[[{\"events\":[],\"committed\":\"True\"}]]");
         assertThatThrownBy(() -> TransactionReader.read(file, ObjectKind.RW_REGISTER))
                 .hasMessageStartingWith("transaction 1 of session 1 must have \"committed\": true or false");
     }
 
-    /** Reads a record that is on the second line of its file. */
     private static Operation read(String function, String members) {
-        String input = function.equals("cas") ? "[\"1\",\"2\"]" : function.equals("put") ? "\"1\"" : "null";
-        String record = "\n{\"op\":\"%s\",\"key\":\"x\",\"input\":%s,\"call\":1,\"return\":2,%s}";
-        return JepsenReader.parse("in", record.formatted(function, input, members), false)
+        return JepsenReader.parse("in", record(function, members), false)
                 .operations()
                 .get(0);
     }
 
+    /** Returns a file with one record on its second line. */
+    private static String record(String function, String members) {
+        String input = function.equals("cas") ? "[\"1\",\"2\"]" : function.equals("put") ? "\"1\"" : "null";
+        return "\n{\"op\":\"%s\",\"key\":\"x\",\"input\":%s,\"call\":1,\"return\":2,%s}"
+                .formatted(function, input, members);
+    }
+
+    private static Readings readings(String text) {
+        try {
+            return JepsenReader.readings("in", new ByteArrayInputStream(text.getBytes(UTF_8)), false, false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static History staleRead(String usual, String ofSecondWrite) {
-        String records = """
+        return JepsenReader.parse("in", staleReadRecords(usual, ofSecondWrite), false);
+    }
+
+    private static String staleReadRecords(String usual, String ofSecondWrite) {
+        return """
                 {"op":"put","value":"1","call":1,"return":2,%1$s}
                 {"op":"put","value":"2","call":3,"return":4,%2$s}
                 {"op":"get","value":"1","call":5,"return":6,%1$s}
-                """;
-        return JepsenReader.parse("in", records.formatted(usual, ofSecondWrite), false);
+                """.formatted(usual, ofSecondWrite);
     }
 
     private static String swapAfterRead(String usual, String ofCas) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,18 +47,22 @@ public final class TransactionReader {
 
     /** Like {@link #read(Path, ObjectKind)}, and sorts the events by time if {@code byTime} is true. */
     public static TransactionHistory read(Path file, ObjectKind kind, boolean byTime) throws IOException {
-        if (Files.isRegularFile(file) && !byTime) {
-            try (InputStream in = Files.newInputStream(file)) {
-                return FastReader.read(in, kind);
-            } catch (FastReader.UnusualException e) {
-                // The general readers below handle more forms, and report errors.
-            }
-            TransactionHistory sessions = kind == ObjectKind.RW_REGISTER ? sessions(file) : null;
-            if (sessions != null) {
-                return sessions;
-            }
+        TransactionHistory history = byTime ? null : readDirectly(file, kind);
+        return history != null ? history : of(JepsenReader.record(file, false, byTime), kind);
+    }
+
+    /** Reads a file of plain events or of sessions. Returns null if the file needs {@link JepsenReader}. */
+    @Internal
+    public static @Nullable TransactionHistory readDirectly(Path file, ObjectKind kind) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return null;
         }
-        return of(JepsenReader.record(file, false, byTime), kind);
+        try (InputStream in = Files.newInputStream(file)) {
+            return FastReader.read(in, kind);
+        } catch (FastReader.UnusualException e) {
+            // The general readers handle more forms, and report errors.
+            return kind == ObjectKind.RW_REGISTER ? sessions(file) : null;
+        }
     }
 
     /** Reads a file that has sessions but no times. Returns null if the file has a different format. */

@@ -8,6 +8,7 @@ import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.OutcomeCounts;
+import dev.ariadne.checker.history.Readings;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.checker.model.AnyFirst;
 import dev.ariadne.checker.model.Model;
@@ -30,6 +31,8 @@ import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -56,7 +59,7 @@ import picocli.CommandLine.Parameters;
         description = "Checks recorded histories (Jepsen's EDN, or JSON) for linearizability or isolation.",
         exitCodeListHeading = "Exit codes (with several files, the first that applies to any of them):%n",
         exitCodeList = {
-            "2:usage error, unreadable file, or engines that disagree",
+            "2:usage error, unreadable or ambiguous file, or engines that disagree",
             "1:not linearizable, or the isolation level is violated",
             "3:unknown, for example because the step budget ran out or no operation succeeded",
             "0:linearizable, or the isolation level holds"
@@ -94,6 +97,14 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
 
         End(int exitCode) {
             this.exitCode = exitCode;
+        }
+
+        static End of(Verdict verdict, History history) {
+            return switch (verdict.answer()) {
+                case LINEARIZABLE -> OutcomeCounts.of(history).succeeded() == 0 ? UNKNOWN : LINEARIZABLE;
+                case NOT_LINEARIZABLE -> NOT_LINEARIZABLE;
+                case UNKNOWN -> UNKNOWN;
+            };
         }
 
         static End of(Decision decision) {
@@ -259,9 +270,17 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         }
         RegisterLevel wanted = new RegisterLevel(levelName, first, options.nilRead() == NilRead.ABSENT);
         return all((file, name) -> {
-            Recording recording = new HistoryInput(independent, byTime).read(file, false);
+            Readings readings = new HistoryInput(independent, byTime).read(file, false);
+            Recording recording = readings.usual();
             if (recording.history().operations().isEmpty()) {
                 return refuse(name + NOTHING);
+            }
+            if (readings.strict() != null) {
+                PrintWriter silent = new PrintWriter(Writer.nullWriter());
+                HistoryInput.requireOneVerdict(
+                        readings,
+                        wanted.check("", recording.history(), false, silent),
+                        strict -> wanted.check("", strict.history(), false, silent));
             }
             Decision decision = wanted.check(prefix(name), recording.history(), !noCertificate, out());
             withReadWarning(recording, End.of(decision)).remarks().forEach(out()::println);
@@ -350,20 +369,24 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             ModelOptions options,
             Map<String, Engine> engines)
             throws IOException {
-        Model<?> model = given;
+        Model<?> model;
         Recording recording;
         History history;
         EngineVerdicts verdicts;
         try (CheckProgress progress = new CheckProgress(name, err())) {
-            recording = new HistoryInput(independent, byTime).read(file, model.keyed(), first);
+            Readings readings = new HistoryInput(independent, byTime).read(file, given.keyed(), first);
+            recording = readings.usual();
             history = recording.history();
             if (history.operations().isEmpty()) {
                 return refuse(name + NOTHING);
             }
-            if (given instanceof AnyFirst<?> any) {
-                model = InitialStateChooser.chosen(any, history, limits(any.partitions(history)));
-            }
+            model = withInitialState(given, history);
             verdicts = verdicts(model.partitions(history), engines, progress);
+            HistoryInput.requireOneVerdict(readings, End.of(verdicts.verdict(), history), strict -> {
+                List<Partition> partitions =
+                        withInitialState(given, strict.history()).partitions(strict.history());
+                return End.of(verdicts(partitions, engines, progress).verdict(), strict.history());
+            });
         }
         String disagreement = verdicts.disagreement();
         if (disagreement != null) {
@@ -373,6 +396,12 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         recording = withReadWarning(recording, end);
         recording.remarks().forEach(out()::println);
         return explain(name, model, recording, verdicts.verdict(), end);
+    }
+
+    private Model<?> withInitialState(Model<?> model, History history) {
+        return model instanceof AnyFirst<?> any
+                ? InitialStateChooser.chosen(any, history, limits(any.partitions(history)))
+                : model;
     }
 
     /** Adds a warning to a pass that rests on no observed value. Writes alone can be ordered in any way. */
@@ -402,7 +431,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             return refuse(name + ": access denied");
         } catch (IOException e) {
             return refuse(name + ": " + FileErrors.reason(e));
-        } catch (EdnException e) {
+        } catch (EdnException | HistoryInput.AmbiguousHistoryException e) {
             return refuse(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             return refuse(name + ": " + e.getMessage());
@@ -484,11 +513,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         });
         out().println("model " + modelName + inWords(options));
         out().println(counts.text("operation"));
-        return switch (verdict.answer()) {
-            case LINEARIZABLE -> isVacuous ? End.UNKNOWN : End.LINEARIZABLE;
-            case NOT_LINEARIZABLE -> End.NOT_LINEARIZABLE;
-            case UNKNOWN -> End.UNKNOWN;
-        };
+        return End.of(verdict, history);
     }
 
     private static String wellUpTo(Verdict verdict) {

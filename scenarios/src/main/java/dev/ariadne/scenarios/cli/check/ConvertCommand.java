@@ -4,6 +4,7 @@ import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.checker.history.JsonLinesWriter;
 import dev.ariadne.checker.history.PorcupineWriter;
+import dev.ariadne.checker.history.Readings;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
@@ -58,7 +59,12 @@ public final class ConvertCommand extends BaseCommand implements Callable<Intege
         String name = HistoryInput.name(file);
         try {
             boolean keyed = independent || to == Notation.porcupine;
-            History history = new HistoryInput(keyed, byTime).read(file, keyed).history();
+            Readings readings = new HistoryInput(keyed, byTime).read(file, keyed);
+            Readings.Strict strict = readings.strict();
+            if (strict != null) {
+                err().println("warning: " + strict.doubt() + "; such operations are written as indeterminate");
+            }
+            History history = readings.usual().history();
             PrintWriter out = out();
             switch (to) {
                 case edn -> JepsenWriter.write(history.withClientsRenumbered(), out);

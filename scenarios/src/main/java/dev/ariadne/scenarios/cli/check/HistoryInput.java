@@ -3,11 +3,13 @@ package dev.ariadne.scenarios.cli.check;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.history.KeyedValues;
+import dev.ariadne.checker.history.Readings;
 import dev.ariadne.checker.history.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,23 +21,50 @@ import org.jspecify.annotations.Nullable;
 record HistoryInput(@Nullable Boolean independent, boolean byTime) {
     static final String STANDARD_INPUT = "-";
 
+    /** Reports that the verdict depends on an ambiguous record. The message begins with the record's position. */
+    static final class AmbiguousHistoryException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        AmbiguousHistoryException(String message) {
+            super(message);
+        }
+    }
+
     /** Returns a file's name for messages. */
     static String name(String file) {
         return file.equals(STANDARD_INPUT) ? "standard input" : file;
     }
 
     /** Reads a history. If {@code keyed} is true, values are always treated as pairs. */
-    Recording read(String file, boolean keyed) throws IOException {
+    Readings read(String file, boolean keyed) throws IOException {
         return read(file, keyed, null);
     }
 
     /** Like {@link #read(String, boolean)}. The model's initial value helps to distinguish keys from values. */
-    Recording read(String file, boolean keyed, @Nullable Object initial) throws IOException {
+    Readings read(String file, boolean keyed, @Nullable Object initial) throws IOException {
         boolean paired = keyed || Boolean.TRUE.equals(independent);
-        Recording recording = file.equals(STANDARD_INPUT)
-                ? JepsenReader.record(name(file), System.in, paired, byTime)
-                : JepsenReader.record(Path.of(file), paired, byTime);
-        return paired || independent != null ? recording : inferKeys(recording, initial);
+        Readings readings = file.equals(STANDARD_INPUT)
+                ? JepsenReader.readings(name(file), System.in, paired, byTime)
+                : JepsenReader.readings(Path.of(file), paired, byTime);
+        return paired || independent != null ? readings : readings.map(each -> inferKeys(each, initial));
+    }
+
+    /** Rejects a file whose stricter reading has another verdict than its usual reading, which has {@code usual}. */
+    static <V> void requireOneVerdict(Readings readings, V usual, Function<Recording, V> check) {
+        Readings.Strict strict = readings.strict();
+        if (strict == null) {
+            return;
+        }
+        V other;
+        try {
+            other = check.apply(strict.recording());
+        } catch (IllegalArgumentException e) {
+            return; // the model cannot have returned such results, so the operations have not succeeded
+        }
+        if (!other.equals(usual)) {
+            throw new AmbiguousHistoryException(
+                    strict.doubt() + "; the verdict depends on whether such operations have succeeded");
+        }
     }
 
     private static Recording inferKeys(Recording recording, @Nullable Object initial) {

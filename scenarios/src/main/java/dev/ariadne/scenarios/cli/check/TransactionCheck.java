@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.check;
 
+import dev.ariadne.checker.history.Readings;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
@@ -50,10 +51,20 @@ final class TransactionCheck {
 
     /** Checks a file or standard input. */
     TransactionReport check(String file) throws IOException {
-        if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null) {
-            return isolation(TransactionReader.read(Path.of(file), kind, byTime));
+        if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null && !byTime) {
+            TransactionHistory history = TransactionReader.readDirectly(Path.of(file), kind);
+            if (history != null) {
+                return isolation(history);
+            }
         }
-        Recording recording = new HistoryInput(false, byTime).read(file, false);
+        Readings readings = new HistoryInput(false, byTime).read(file, false);
+        TransactionReport report = check(readings.usual());
+        HistoryInput.requireOneVerdict(
+                readings, report.decision(), strict -> check(strict).decision());
+        return report;
+    }
+
+    private TransactionReport check(Recording recording) {
         return kind == null
                 ? new WorkloadReport(model, Workloads.check(model, recording.history(), options), recording.remarks())
                 : isolation(TransactionReader.of(recording, kind));
