@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
@@ -103,7 +102,10 @@ final class Differences {
     }
 
     private String subjectOf(Case found) {
-        List<String> names = Lists.transform(found.steps, this::nameOf);
+        List<String> names = new ArrayList<>(Lists.transform(found.steps, this::nameOf));
+        if (found.operation != null && found.operation.racingRead != null) {
+            names.add(nameOf(found.operation.racingRead));
+        }
         return !found.isRace()
                 ? names.get(0) + (names.size() == 1 ? "" : " or a later request")
                 : names.size() == 1
@@ -130,7 +132,7 @@ final class Differences {
             lines.add(headline(first) + " (" + operation.id
                     + (group.size() == 1 ? "" : ", and " + Quantities.count(group.size() - 1, "more operation"))
                     + ").");
-            lines.add(historyOf(operation));
+            lines.add(operation.describeResponses(specification.settings.requests()));
         }
         List<String> remarks = new ArrayList<>(List.of(first.remark));
         Set<String> tables = first.diff.tables(RowDiff.Kind.values());
@@ -191,21 +193,5 @@ final class Differences {
                                         .minus(specification.after(step, 1).all())
                                         .tables()
                                         .equals(Set.of(table)));
-    }
-
-    private String historyOf(Operation operation) {
-        if (operation.tail.isEmpty()) {
-            return "Each request of that operation succeeded at its first attempt.";
-        }
-        List<String> parts = new ArrayList<>();
-        for (int i = 0; i < operation.tail.size(); i++) {
-            Attempt attempt = operation.tail.get(i);
-            String retry = operation.stepsOfTail().size() == 1 ? "a retry" : "a retry of " + nameOf(attempt.step);
-            parts.add((i < (operation.isRace ? 2 : 1) ? nameOf(attempt.step) : retry) + " " + attempt.result);
-        }
-        return "Responses: "
-                + Stream.concat(parts.stream().limit(2), parts.stream().skip(2).distinct())
-                        .collect(Collectors.joining("; "))
-                + ".";
     }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Operation.Outcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ public final class EffectsCheck {
     private final Observer observer;
     private final List<Operation> priming;
     private final Specification specification;
+    private final ClientView clientView;
 
     /** The common data and the number of events that precede this check, because its run has learned the effects itself. */
     private final Counts earlierCommon;
@@ -58,16 +60,34 @@ public final class EffectsCheck {
         specification = new Specification(settings, learned, masks);
         earlierCommon = Counts.NONE;
         earlierEvents = 0;
+        clientView = new ClientView(specification, service, observer, priming);
     }
 
     /** Continues the run of a {@link Learner}, whose shared rows already have their names. */
-    EffectsCheck(Specification specification, Service service, Observer observer, Counts earlierCommon) {
+    EffectsCheck(
+            Specification specification,
+            Service service,
+            Observer observer,
+            List<Operation> priming,
+            Counts earlierCommon) {
         this.specification = specification;
         this.service = service;
         this.observer = observer;
         this.earlierCommon = earlierCommon;
         earlierEvents = service.events();
-        priming = List.of();
+        this.priming = priming;
+        clientView = new ClientView(specification, service, observer, priming);
+    }
+
+    /** Returns the races between writes, which include the reads that change data. */
+    public List<Orders.Race> racesOfWrites() {
+        return Orders.races(specification.learned.responses.classify(specification.settings.requests()));
+    }
+
+    /** Returns the races of a write, which is the first request, with a read. */
+    public List<Orders.Race> racesWithReads() {
+        LearnedResponses responses = specification.learned.responses;
+        return Orders.racesWithReads(responses.classify(specification.settings.requests()), responses.finalReads);
     }
 
     /** Returns whether a retry says that its request has taken effect. A server error says nothing, even if each repetition gets one. */
@@ -132,6 +152,18 @@ public final class EffectsCheck {
     /** Returns a noun phrase for each part of the data that the check cannot compare completely. */
     public List<String> gaps() {
         return observer.reader.gaps();
+    }
+
+    /** Sends the final reads, and adds the responses that no serial order has to the result of {@link #finish}. */
+    public Result withClientView(Result ofRows, List<Operation> ofLoad) {
+        List<ClientMismatch> mismatches = clientView.compare(
+                Stream.concat(ofLoad.stream(), priming.stream()).toList());
+        List<Difference> differences = new ArrayList<>(ofRows.differences);
+        List<Difference> questions = new ArrayList<>(ofRows.questions);
+        List<Request> requests = specification.settings.requests();
+        differences.addAll(ClientMismatch.describe(mismatches.stream().filter(ClientMismatch::isFailure), requests));
+        questions.addAll(ClientMismatch.describe(mismatches.stream().filter(each -> !each.isFailure()), requests));
+        return new Result(differences, questions, ofRows.doubts, ofRows.summary);
     }
 
     /** Returns whether a further operation still has the learned effects. It does not, for example, if a stock is used up. */

@@ -97,6 +97,7 @@ public record EffectsSummary(
                 .forEach(column ->
                         notCompared.put(column, "its format could not be read, so it is compared only as a text"));
         notCompared.putAll(specification.masks.reasons());
+        notCompared.putAll(learned.responses.notCompared(settings.requests()));
         learned.skipped.forEach(
                 (place, reason) -> notCompared.put(place + " (shared rows and rows without an owner)", reason));
         learned.summed.forEach(place -> notCompared.put(

@@ -34,6 +34,7 @@ public final class Learned implements Serializable {
     final Masks masks = new Masks();
     final Rounding rounding = new Rounding();
     final FurtherDatabases further = new FurtherDatabases();
+    final LearnedResponses responses = new LearnedResponses();
 
     /** The reason for each place whose common data is not compared. */
     final Map<String, String> skipped = new TreeMap<>();
@@ -58,6 +59,11 @@ public final class Learned implements Serializable {
     Duration commonWait = Duration.ZERO;
 
     Learned() {}
+
+    /** Returns a time that is ample for the background work of a request. */
+    Duration settlingTime() {
+        return delay.plus(commonWait).multipliedBy(4).plusSeconds(2);
+    }
 
     /** Selects the data that can be compared. Only trials with pauses must agree, because a request can otherwise overtake background work. */
     void complete(Settings settings, Set<String> changedMeanwhile) {

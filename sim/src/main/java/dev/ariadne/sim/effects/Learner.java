@@ -3,8 +3,10 @@ package dev.ariadne.sim.effects;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
+import dev.ariadne.sim.effects.Specification.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,6 +52,7 @@ public final class Learner {
 
     private final Set<String> changedMeanwhile = new TreeSet<>();
     private Counts common = Counts.NONE;
+    private List<Operation> lastPriming = List.of();
     private int passes;
 
     private Learner(Settings settings, Service service, boolean isForRaces) {
@@ -73,8 +76,8 @@ public final class Learner {
         Learner learner = new Learner(settings, service, /* isForRaces= */ true);
         Learned learned = learner.learn();
         learner.idle(learned.commonWait);
-        return new EffectsCheck(
-                new Specification(settings, learned, learned.masks.copy()), service, learner.observer, learner.common);
+        Specification specification = new Specification(settings, learned, learned.masks.copy());
+        return new EffectsCheck(specification, service, learner.observer, learner.lastPriming, learner.common);
     }
 
     private Learned learn() {
@@ -93,8 +96,9 @@ public final class Learner {
             }
         }
         learned.further.learn(learned.trials, observer);
-        observer.prime(); // fails if the trials have used up a stock
+        lastPriming = observer.prime(); // fails if the trials have used up a stock
         learned.complete(settings, changedMeanwhile);
+        new ResponseLearner(new Specification(settings, learned, learned.masks.copy()), service, observer).learn();
         if (!isForRaces
                 && learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
             checkLongSeries();
@@ -186,7 +190,9 @@ public final class Learner {
                 && learned.commonWait.compareTo(POLLING_PERIOD_MAX) < 0) {
             return false;
         }
-        List<List<Integer>> orders = Lists.reverse(Orders.all(settings.requests(), sofar::accumulates));
+        learned.responses.writingReads.addAll(writingReads(sofar));
+        List<List<Integer>> orders =
+                Lists.reverse(Orders.all(learned.responses.classify(settings.requests()), sofar::accumulates));
         Set<String> ofRestart = isForRaces ? Set.of() : restart();
         runAndSettle(orders, laterPaces(), Duration.ofSeconds(3), learned.watched);
         boolean isComplete = latePlaces().isEmpty();
@@ -194,10 +200,19 @@ public final class Learner {
         return isComplete;
     }
 
+    /** Returns the reads after which no trial has the data of any trial that ends before them. */
+    private List<Integer> writingReads(Specification sofar) {
+        return Orders.upTo(settings.requests().size()).stream()
+                .filter(step -> !settings.requests().get(step).isWrite())
+                .filter(step -> Collections.disjoint(
+                        Lists.transform(sofar.effectsOf(Orders.repeated(step, 0)), Effect::all),
+                        Lists.transform(sofar.effectsOf(Orders.repeated(step, 1)), Effect::all)))
+                .toList();
+    }
+
     /** Returns the wait after the first passes. An idle service is costly, so only a restart requires that they have settled completely. */
     private Duration firstWait() {
-        Duration usual = learned.delay.plus(learned.commonWait).multipliedBy(4).plusSeconds(2);
-        return isForRaces ? Comparators.min(usual, learned.watched) : learned.watched;
+        return isForRaces ? Comparators.min(learned.settlingTime(), learned.watched) : learned.watched;
     }
 
     /** A restart shows the values that depend on the process. Returns the places of the common data that it has changed. */

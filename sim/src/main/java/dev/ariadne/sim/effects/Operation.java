@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /** The requests with one ID. Those of the <em>prefix</em> have succeeded one after another. The <em>tail</em> is a failed request or a race, and the retries. */
 @Internal
@@ -23,8 +25,11 @@ public final class Operation implements Serializable {
 
     public final Set<String> savedByPrefix = new TreeSet<>();
 
-    /** Whether the first two attempts of the tail have overlapped. */
+    /** Whether the first attempt of the tail has overlapped with the second one, or with a read. */
     public boolean isRace;
+
+    /** The step of that read, which changes no data and is therefore not part of the tail. */
+    public @Nullable Integer racingRead;
 
     /** Whether the operation precedes the shared rows, so that only its own rows can be compared. */
     public boolean isPriming;
@@ -50,6 +55,9 @@ public final class Operation implements Serializable {
         /** The status, the body and the headers. They are kept only for the first operations of a run. */
         public String wholeResponse = "";
 
+        /** The body of the response. It is kept only for the tail, and for the first operations of a run. */
+        public String body = "";
+
         public Attempt(int step, long startNanos) {
             this.step = step;
             this.startNanos = startNanos;
@@ -66,7 +74,9 @@ public final class Operation implements Serializable {
 
     /** Must be called when the only request of the tail has succeeded. */
     public void extendPrefix() {
-        prefix.add(tail.remove(0));
+        Attempt attempt = tail.remove(0);
+        attempt.body = isPriming ? attempt.body : "";
+        prefix.add(attempt);
         savedByPrefix.addAll(saved.keySet());
     }
 
@@ -83,6 +93,27 @@ public final class Operation implements Serializable {
 
     public List<Integer> stepsOfTail() {
         return stepsOf(tail).stream().sorted().distinct().toList();
+    }
+
+    /** Returns a sentence with the results of the tail. */
+    String describeResponses(List<Request> requests) {
+        if (tail.isEmpty()) {
+            return "Each request of that operation succeeded at its first attempt.";
+        }
+        List<String> parts = new ArrayList<>();
+        for (int i = 0; i < tail.size(); i++) {
+            Attempt attempt = tail.get(i);
+            String name = requests.get(attempt.step).name();
+            String retry = stepsOfTail().size() == 1 ? "a retry" : "a retry of " + name;
+            parts.add((i < (isRace && racingRead == null ? 2 : 1) ? name : retry) + " " + attempt.result);
+        }
+        return "Responses: "
+                + Stream.concat(parts.stream().limit(2), parts.stream().skip(2).distinct())
+                        .collect(Collectors.joining("; "))
+                + (racingRead == null
+                        ? ""
+                        : ", while " + requests.get(racingRead).name() + " was running")
+                + ".";
     }
 
     static List<Integer> stepsOf(List<Attempt> attempts) {

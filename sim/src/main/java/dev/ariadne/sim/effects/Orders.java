@@ -41,6 +41,20 @@ public final class Orders {
         return races;
     }
 
+    /** Returns each write as the first request, with each of the given reads that needs no value from it or from a later request. */
+    static List<Race> racesWithReads(List<Request> requests, List<Integer> reads) {
+        List<Race> races = new ArrayList<>();
+        for (int write = 0; write < requests.size(); write++) {
+            for (int read : reads) {
+                if (requests.get(write).isWrite()
+                        && upTo(write).containsAll(requests.get(read).needs())) {
+                    races.add(new Race(upTo(write), write, read));
+                }
+            }
+        }
+        return races;
+    }
+
     /** @param accumulates selects the steps whose repetition has an effect, so that they need orders with more copies */
     static List<List<Integer>> all(List<Request> requests, IntPredicate accumulates) {
         Set<List<Integer>> orders = new LinkedHashSet<>();

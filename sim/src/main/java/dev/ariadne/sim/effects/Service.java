@@ -20,6 +20,9 @@ public interface Service {
     /** Sends requests one after another, and adds them to the tail regardless of their results. */
     void send(Operation operation, List<Integer> steps);
 
+    /** Sends a read that does not become part of the operation, and whose response the test does not check. */
+    Operation.Attempt read(Operation operation, int step);
+
     void idle(Duration time);
 
     /** Returns the number of events so far, which measures the cost of the run. */

@@ -68,6 +68,10 @@ final class Specification {
         return byOrder.get(order).stream().map(this::effectOf).toList();
     }
 
+    List<Trial> trialsOf(List<Integer> order) {
+        return byOrder.get(order);
+    }
+
     Trial firstTrialOf(int step, int copies) {
         return byOrder.get(Orders.repeated(step, copies)).get(0);
     }

@@ -285,7 +285,12 @@ final class StoreReader {
                         : operationsByUuid.containsValue(idOf(found)) ? "{another ID}" : "$0");
     }
 
-    private boolean isIgnored(String name) {
+    /** Decodes a row that no store has. */
+    Map<String, String> cellsOf(String name, Map<String, String> values) {
+        return parse(name, Table.of(name, List.of()), values, any -> Optional.empty()).cells;
+    }
+
+    boolean isIgnored(String name) {
         List<String> matching = settings.ignored().stream()
                 .filter(each -> each.endsWith("*")
                         ? name.regionMatches(true, 0, each, 0, each.length() - 1)

@@ -4,8 +4,12 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One execution of a serial order without faults. It does not change once the learning has ended. */
 @SuppressWarnings("serial")
@@ -17,6 +21,11 @@ final class Trial implements Serializable {
 
     /** The changes of the shared rows, and the rows without an owner. */
     Counts common = Counts.NONE;
+
+    /** The response to each request of the order, and the result of each final read by its step. Some trials have no final reads. */
+    final List<Row> responses = new ArrayList<>();
+
+    final Map<Integer, Row> finalReads = new TreeMap<>();
 
     /** Says before which requests the service has had the time to complete its background work. */
     enum Pace {
@@ -44,6 +53,12 @@ final class Trial implements Serializable {
     /** Returns the whole rows that the trial has left, with or without an owner. */
     Counts newRows() {
         return owned().plus(common.filter(Row::isWhole).positive());
+    }
+
+    static List<Row> finalReadsOf(List<Trial> trials, int step) {
+        return trials.stream()
+                .flatMap(trial -> Stream.ofNullable(trial.finalReads.get(step)))
+                .toList();
     }
 
     /** Returns the groups of trials that should have equal results. */

@@ -120,6 +120,10 @@ public final class DroppedErrors {
         }
     }
 
+    void forgetAfter(long time) {
+        pending.removeIf(each -> each.last.time > time);
+    }
+
     /** Releases the exceptions, which would keep the program's objects alive. */
     void clear() {
         pending.clear();

@@ -101,8 +101,8 @@ public final class Machines {
         dropped.report(alarms(), damage, this::tolerate);
     }
 
-    public void forgetDroppedErrors() {
-        dropped.clear();
+    public void forgetDroppedErrorsAfter(long nanos) {
+        dropped.forgetAfter(nanos);
     }
 
     public void tolerate(Tolerated error) {

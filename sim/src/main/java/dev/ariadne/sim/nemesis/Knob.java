@@ -109,6 +109,11 @@ public enum Knob {
             TRUE,
             FALSE,
             "The check of effects reads all databases, foreign keys and [formats](effects.md#the-observed-data), and a repeated `PUT` or `DELETE` counts once."),
+    CLIENT_VIEW(
+            "workload.client-view",
+            TRUE,
+            FALSE,
+            "The check of effects races reads with writes, repeats the reads at the end, and compares the responses."),
     AWAITED_EXPIRY(
             "workload.awaited-expiry",
             TRUE,

@@ -29,6 +29,11 @@ final class FakeService implements Service {
     final List<Runnable> atRestart = new ArrayList<>();
     String process;
 
+    /** The steps that are GET requests, and the body of the current response. */
+    final List<Integer> reads = new ArrayList<>();
+
+    String body = "";
+
     /** Whether the current request should misbehave. */
     boolean isHit;
 
@@ -39,7 +44,7 @@ final class FakeService implements Service {
     private int operations;
     private long events;
 
-    private FakeService(long seed, Consumer<FakeService> program) {
+    FakeService(long seed, Consumer<FakeService> program) {
         random = new Random(seed);
         restart();
         program.accept(this);
@@ -70,9 +75,11 @@ final class FakeService implements Service {
         return new StoreReader(service.settings()).read().usual();
     }
 
-    private Settings settings() {
+    Settings settings() {
         List<Request> requests = Orders.upTo(handlers.size()).stream()
-                .map(step -> new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step))))
+                .map(step -> reads.contains(step)
+                        ? new Request("GET /" + step, false, Set.of())
+                        : new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step))))
                 .toList();
         DataStore store = () -> tables.keySet().stream()
                 .filter(name -> !name.equals("topic"))
@@ -173,13 +180,20 @@ final class FakeService implements Service {
     @Override
     public void send(Operation operation, List<Integer> steps) {
         for (int step : steps) {
-            Attempt attempt = new Attempt(step, now);
-            int status = handlers.get(step).applyAsInt(operation);
-            attempt.outcome = status < 300 ? Outcome.ACKNOWLEDGED : status < 500 ? Outcome.REJECTED : Outcome.FAILED;
-            attempt.result = "returned " + status;
-            operation.tail.add(attempt);
-            events += 100;
+            operation.tail.add(read(operation, step));
         }
+    }
+
+    @Override
+    public Attempt read(Operation operation, int step) {
+        Attempt attempt = new Attempt(step, now);
+        body = "";
+        int status = handlers.get(step).applyAsInt(operation);
+        attempt.outcome = status < 300 ? Outcome.ACKNOWLEDGED : status < 500 ? Outcome.REJECTED : Outcome.FAILED;
+        attempt.result = "returned " + status;
+        attempt.body = body;
+        events += 100;
+        return attempt;
     }
 
     @Override

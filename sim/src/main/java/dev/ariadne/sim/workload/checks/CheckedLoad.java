@@ -13,6 +13,7 @@ import dev.ariadne.sim.effects.EffectsCheck;
 import dev.ariadne.sim.effects.Learned;
 import dev.ariadne.sim.effects.Learner;
 import dev.ariadne.sim.effects.Operation;
+import dev.ariadne.sim.effects.Orders;
 import dev.ariadne.sim.effects.Settings;
 import dev.ariadne.sim.effects.SetupCheck;
 import dev.ariadne.sim.machine.Machine;
@@ -45,6 +46,7 @@ public final class CheckedLoad {
     private final Throwable declaration;
     private final Map<String, Operation> operations = new LinkedHashMap<>();
     private final Draws draws;
+    private final boolean comparesClientView;
 
     /** Whether a check has found wrong data, which any later check would only find again. */
     private boolean hasWrongData;
@@ -56,6 +58,7 @@ public final class CheckedLoad {
         this.declaration = declaration;
         service.countAssertionsOf(operation -> !excusesAssertionOf(operation));
         draws = load.harness().world().draws("workload.effects");
+        comparesClientView = load.harness().chooses(Knob.CLIENT_VIEW);
     }
 
     /**
@@ -180,7 +183,10 @@ public final class CheckedLoad {
 
     /** A run that has learned the effects itself checks its races at once, so that their verdict does not wait for the load. */
     public void race() {
-        new RequestRaces(load, service).run().forEach(operation -> operations.put(operation.id, operation));
+        RequestRaces races = comparesClientView
+                ? new RequestRaces(load, service, check.racesOfWrites(), check.racesWithReads())
+                : new RequestRaces(load, service, Orders.races(service.requests()), List.of());
+        races.run().forEach(operation -> operations.put(operation.id, operation));
         if (learnsEffects(load.harness())) {
             EffectsCheck.Result result = checkData();
             if (!hasWrongData) {
@@ -206,11 +212,14 @@ public final class CheckedLoad {
                 "The workload %s has more than %s operations, which is too many for the check of effects. Lower its load with threads or every.",
                 load.name(),
                 OPERATIONS_MAX);
+        List<Operation> all = List.copyOf(operations.values());
+        EffectsCheck.Result ofRows = check.finish(all, Duration.ofNanos(harness.nanosLeft() / 4));
+        List<Difference> ofFurtherDatabases =
+                check.checkFurtherDatabases(all, Duration.ofNanos(harness.nanosLeft() / 4));
+        // The test has not planned the final reads, so they count neither for its limits nor for its other checks.
         EffectsCheck.Result result =
-                check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
+                comparesClientView ? harness.asReference(() -> check.withClientView(ofRows, all)) : ofRows;
         harness.effectsChecked(check, result);
-        List<Difference> ofFurtherDatabases = check.checkFurtherDatabases(
-                List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
         reportGaps();
         hasWrongData = !result.differences().isEmpty();
         if (hasWrongData && learnsEffects(harness) && !check.behavesAsLearned()) {

@@ -154,6 +154,22 @@ final class LoadService implements Service {
         runTogether(() -> steps.forEach(step -> tryOnce(operation, step)));
     }
 
+    @Override
+    public Attempt read(Operation operation, int step) {
+        Attempt attempt = new Attempt(step, load.now());
+        runTogether(() -> tryToRead(operation, attempt));
+        return attempt;
+    }
+
+    /** Like {@link #read}, on the current simulated thread. */
+    void tryToRead(Operation operation, Attempt attempt) {
+        try {
+            RunningProcess.runOperation(operation.id, () -> sender().read(operation, attempt));
+        } catch (Exception | AssertionError e) {
+            // The attempt has no response, so it is not compared.
+        }
+    }
+
     /** Runs each task in a thread of the load's machine, and waits for all of them. */
     void runTogether(Task... tasks) {
         harness.awaitReady();

@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload.checks;
 import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Orders;
 import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
 import dev.ariadne.sim.workload.load.Load;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 
@@ -32,8 +34,18 @@ final class RequestRaces {
     private static final long HOLD_MAX = TimeUnit.MILLISECONDS.toNanos(400);
     private static final int JITTER_ONE_IN = 4;
 
+    /** A cache goes wrong if one request runs just before the other's commit or last query, so a race with a read needs few rounds. */
+    private enum ReadRound {
+        WRITE_HELD_AT_END,
+        READ_HELD_AT_END,
+        WRITE_HELD_ANYWHERE,
+        TOGETHER
+    }
+
     private final Load load;
     private final LoadService service;
+    private final List<Orders.Race> ofWrites;
+    private final List<Orders.Race> withReads;
     private final Draws draws;
     private final List<Operation> operations = new ArrayList<>();
     private final Map<Integer, Integer> statementsOfStep = new HashMap<>();
@@ -41,7 +53,9 @@ final class RequestRaces {
     private int statements;
     private boolean isGateOpen;
 
-    RequestRaces(Load load, LoadService service) {
+    RequestRaces(Load load, LoadService service, List<Orders.Race> ofWrites, List<Orders.Race> withReads) {
+        this.ofWrites = ofWrites;
+        this.withReads = withReads;
         this.load = load;
         this.service = service;
         draws = load.harness().world().draws("workload.races");
@@ -51,27 +65,31 @@ final class RequestRaces {
     List<Operation> run() {
         countStatements();
         load.harness().schedule().restart();
-        List<Orders.Race> races = Orders.races(service.requests());
-        for (Orders.Race race : races) {
-            int rounds = Math.max(ROUNDS_MIN, TOTAL_MIN / races.size());
+        int rounds = Math.max(ROUNDS_MIN, TOTAL_MIN / Math.max(1, ofWrites.size()));
+        int total = rounds * ofWrites.size() + ReadRound.values().length * withReads.size();
+        for (Orders.Race race : ofWrites) {
             for (int round = 0; round < rounds; round++) {
-                load.harness().enter(new Phase("races", (double) operations.size() / (rounds * races.size())));
-                Operation operation = service.newOperation();
-                operations.add(operation);
-                if (service.advance(operation, race.prefix()).isEmpty()) {
-                    operation.isRace = true;
-                    runRound(
-                            operation,
-                            round % 2 == 0
-                                    ? List.of(race.first(), race.second())
-                                    : List.of(race.second(), race.first()),
-                            round / 2,
-                            (rounds + 1) / 2);
-                    delayStatements(any -> 0);
-                }
+                List<Integer> steps =
+                        round % 2 == 0 ? List.of(race.first(), race.second()) : List.of(race.second(), race.first());
+                int turn = round / 2;
+                begin(race, total).ifPresent(operation -> raceWrites(operation, steps, turn, (rounds + 1) / 2));
+            }
+        }
+        for (Orders.Race race : withReads) {
+            for (ReadRound round : ReadRound.values()) {
+                begin(race, total).ifPresent(operation -> raceWithRead(operation, race.first(), race.second(), round));
             }
         }
         return operations;
+    }
+
+    /** Returns a new operation that has sent the prefix of a race, unless that has failed. */
+    private Optional<Operation> begin(Orders.Race race, int total) {
+        load.harness().enter(new Phase("races", (double) operations.size() / total));
+        Operation operation = service.newOperation();
+        operations.add(operation);
+        operation.isRace = service.advance(operation, race.prefix()).isEmpty();
+        return Optional.of(operation).filter(any -> operation.isRace);
     }
 
     private void countStatements() {
@@ -88,36 +106,73 @@ final class RequestRaces {
      * In the first turn, both requests start together. Each later turn holds the first request in another part of its statements, and starts the
      * second one there. Sometimes it holds the second request too, so that the first one finishes before it.
      */
-    private void runRound(Operation operation, List<Integer> steps, int turn, int turns) {
-        int ofFirst = statementsOfStep.getOrDefault(steps.get(0), 1);
-        int ofSecond = statementsOfStep.getOrDefault(steps.get(1), 1);
-        long hold = Math.min(HOLD_MAX, HOLD_MIN + HOLD_PER_STATEMENT * Math.max(ofFirst, ofSecond));
-        isGateOpen = turn == 0 || ofFirst == 1; // only the thread schedule can vary a request without statements
-        if (isGateOpen) {
-            boolean hasJitter = operations.size() % 2 == 0;
-            delayStatements(
-                    any -> hasJitter && draws.nextInt(JITTER_ONE_IN) == 0 ? draws.nextLong(2 * HOLD_PER_STATEMENT) : 0);
+    private void raceWrites(Operation operation, List<Integer> steps, int turn, int turns) {
+        int ofFirst = statementsOf(steps.get(0));
+        if (turn == 0 || ofFirst == 1) { // only the thread schedule can vary a request without statements
+            startTogether();
         } else {
             int held = Math.min(ofFirst, 2 + (int) ((turn - 1 + draws.nextDouble()) / (turns - 1) * (ofFirst - 1)));
-            int alsoHeld = draws.nextInt(3) == 0 ? held + 2 + draws.nextInt(ofSecond) : 0;
-            delayStatements(number -> {
-                if (number == held) {
-                    openGate();
-                }
-                return number == held ? hold : number == alsoHeld ? 2 * hold : 0;
-            });
+            int alsoHeld = draws.nextInt(3) == 0 ? held + 2 + draws.nextInt(statementsOf(steps.get(1))) : 0;
+            hold(steps, held, alsoHeld);
         }
+        runRound(() -> service.tryOnce(operation, steps.get(0)), () -> service.tryOnce(operation, steps.get(1)));
+    }
+
+    private void raceWithRead(Operation operation, int write, int read, ReadRound round) {
+        operation.racingRead = read;
+        List<Integer> steps = round == ReadRound.READ_HELD_AT_END ? List.of(read, write) : List.of(write, read);
+        int ofFirst = statementsOf(steps.get(0));
+        if (round == ReadRound.TOGETHER || ofFirst == 1) {
+            startTogether();
+        } else {
+            hold(steps, round == ReadRound.WRITE_HELD_ANYWHERE ? 2 + draws.nextInt(ofFirst - 1) : ofFirst, 0);
+        }
+        Task writing = () -> service.tryOnce(operation, write);
+        Task reading = () -> service.tryToRead(operation, new Operation.Attempt(read, load.now()));
+        if (round == ReadRound.READ_HELD_AT_END) {
+            runRound(reading, writing);
+        } else {
+            runRound(writing, reading);
+        }
+    }
+
+    private int statementsOf(int step) {
+        return statementsOfStep.getOrDefault(step, 1);
+    }
+
+    private void startTogether() {
+        isGateOpen = true;
+        boolean hasJitter = operations.size() % 2 == 0;
+        delayStatements(
+                any -> hasJitter && draws.nextInt(JITTER_ONE_IN) == 0 ? draws.nextLong(2 * HOLD_PER_STATEMENT) : 0);
+    }
+
+    /** Starts the second request when the first one is held at a statement. The other held statement is 0 if there is none. */
+    private void hold(List<Integer> steps, int held, int alsoHeld) {
+        int longest = Math.max(statementsOf(steps.get(0)), statementsOf(steps.get(1)));
+        long hold = Math.min(HOLD_MAX, HOLD_MIN + HOLD_PER_STATEMENT * longest);
+        isGateOpen = false;
+        delayStatements(number -> {
+            if (number == held) {
+                openGate();
+            }
+            return number == held ? hold : number == alsoHeld ? 2 * hold : 0;
+        });
+    }
+
+    private void runRound(Task first, Task second) {
         service.runTogether(
                 () -> {
-                    service.tryOnce(operation, steps.get(0));
+                    first.run();
                     SimThread.simulate(this::openGate);
                 },
                 () -> {
                     while (!isGateOpen) {
                         SimThread.simulate(() -> gate.await(RunningProcess.currentThread()));
                     }
-                    service.tryOnce(operation, steps.get(1));
+                    second.run();
                 });
+        delayStatements(any -> 0);
     }
 
     private void openGate() {

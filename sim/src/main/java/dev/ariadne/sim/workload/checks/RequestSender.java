@@ -27,6 +27,9 @@ public interface RequestSender {
      */
     void send(Operation operation, Attempt attempt, boolean isInOrder) throws Exception;
 
+    /** Sends a read without checking its response or saving its values, and records its result in the attempt. */
+    void read(Operation operation, Attempt attempt) throws Exception;
+
     /** Excludes the operations so far from the final requests. */
     default void forgetOperations() {}
 
@@ -50,6 +53,11 @@ public interface RequestSender {
         @Override
         public Optional<Throwable> declarationOf(int step) {
             return Optional.empty();
+        }
+
+        @Override
+        public void read(Operation operation, Attempt attempt) {
+            throw new IllegalStateException("An operation in Java has no reads.");
         }
 
         @Override

@@ -101,6 +101,7 @@ public final class ScriptRunner {
         long startedAt;
         boolean mustStartOver;
         boolean isPending;
+        boolean isForgotten;
         long pendingSince;
 
         /** The last acknowledged write of this attempt. */
@@ -374,8 +375,12 @@ public final class ScriptRunner {
         return mismatch.evidence().attachTo(new IOException(response.toString()));
     }
 
+    /** The sessions remain, because the check of effects may still read these operations. */
     void forgetOperations() {
-        operations.clear();
+        for (Progress progress : operations.values()) {
+            progress.isForgotten = true;
+            progress.isPending = false;
+        }
     }
 
     boolean needsFinalCheck() {
@@ -395,6 +400,7 @@ public final class ScriptRunner {
             Progress progress = operation.getValue();
             progress.pendingSince = now();
             boolean isAcknowledged = script.isDurable
+                    && !progress.isForgotten
                     && script.requests.stream().skip(progress.next).noneMatch(ScriptRequest::isWrite);
             repeat(limit, () -> {
                 // A remaining read may save a value that a final request needs.

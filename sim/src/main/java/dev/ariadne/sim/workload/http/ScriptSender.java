@@ -60,12 +60,7 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
     public void send(Operation operation, Attempt attempt, boolean isInOrder) throws IOException, InterruptedException {
         ScriptRequest request = runner.script.requests.get(attempt.step);
         HttpSession session = runner.sessionOf(operation.id);
-        if (!SimThread.simulate(
-                () -> session.hasSaved(Sets.difference(runner.script.namesUsedBy(request), Placeholders.BUILT_IN)))) {
-            attempt.outcome = Outcome.NOT_SENT;
-            attempt.result = "was not sent";
-            throw new IOException(request + " lacks a saved value.");
-        }
+        requireSavedValues(request, session, attempt);
         try {
             if (isInOrder) {
                 runner.sendInOrder(
@@ -88,6 +83,22 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
     }
 
     @Override
+    public void read(Operation operation, Attempt attempt) throws IOException, InterruptedException {
+        ScriptRequest request = runner.script.requests.get(attempt.step);
+        requireSavedValues(request, runner.sessionOf(operation.id), attempt);
+        record(request, runner.sendOutOfOrder(operation.id, attempt.step), operation, attempt);
+    }
+
+    private void requireSavedValues(ScriptRequest request, HttpSession session, Attempt attempt) throws IOException {
+        if (!SimThread.simulate(
+                () -> session.hasSaved(Sets.difference(runner.script.namesUsedBy(request), Placeholders.BUILT_IN)))) {
+            attempt.outcome = Outcome.NOT_SENT;
+            attempt.result = "was not sent";
+            throw new IOException(request + " lacks a saved value.");
+        }
+    }
+
+    @Override
     public void forgetOperations() {
         runner.forgetOperations();
     }
@@ -96,6 +107,7 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
         if (operation.isPriming) {
             attempt.wholeResponse = SimThread.simulate(response::wholeText);
         }
+        attempt.body = response.body();
         int status = response.status();
         attempt.outcome =
                 request.accepts(status) ? Outcome.ACKNOWLEDGED : status / 100 == 4 ? Outcome.REJECTED : Outcome.FAILED;

@@ -1,0 +1,135 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.observe.WrongData;
+import dev.ariadne.sim.text.Quantities;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A response that no serial order with the operation's rows has. The step is that of the request with this response. */
+record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Row actual) {
+    /** The names of the constants are part of the IDs of findings. */
+    enum Kind {
+        STATUSES_OF_RACE(
+                true, "The rows are those of a serial order, but in that order the request has another status."),
+        STALE_READ(true, "The rows are right, but the read shows other rows for the whole recovery limit."),
+        UNUSUAL_READ(
+                false,
+                "This is harmless if the read also shows attempts, the time or the process, and a bug if it is stale or has lost data."),
+        RESPONSE(
+                false,
+                "This is harmless if a response may show the data of another moment, and a bug if clients act on that part of it."),
+        TWO_SUCCESSES(
+                false,
+                "This is harmless if a second success gives the client nothing new, and a bug if it does, such as a second token for one code.");
+
+        final boolean isFailure;
+        final String remark;
+
+        Kind(boolean isFailure, String remark) {
+            this.isFailure = isFailure;
+            this.remark = remark;
+        }
+    }
+
+    static ClientMismatch closest(Kind kind, Operation operation, int step, List<Row> permitted, Row actual) {
+        Row expected = permitted.stream()
+                .min(Comparator.comparingInt(each -> each.differences(actual).size()))
+                .orElseThrow();
+        return new ClientMismatch(kind, operation, step, expected, actual);
+    }
+
+    boolean isFailure() {
+        return kind.isFailure;
+    }
+
+    ClientMismatch as(Kind other) {
+        return new ClientMismatch(other, operation, step, expected, actual);
+    }
+
+    /** Groups the mismatches by their evidence, and describes the first of each group. */
+    static List<Difference> describe(Stream<ClientMismatch> mismatches, List<Request> requests) {
+        return Multimaps.asMap(Multimaps.index(mismatches.toList(), each -> each.evidence(requests))).values().stream()
+                .map(group -> group.get(0).describe(group.size(), requests))
+                .toList();
+    }
+
+    /** A failure also names its writes, because each can have its own bug. A user answers a question once for each request. */
+    private Evidence evidence(List<Request> requests) {
+        String subject = switch (kind) {
+            case STATUSES_OF_RACE -> writes(requests);
+            case STALE_READ -> actual.table() + " after " + writes(requests);
+            case UNUSUAL_READ, RESPONSE, TWO_SUCCESSES -> actual.table();
+        };
+        return Evidence.of(Evidence.Kind.REQUEST, subject).and(Evidence.Kind.PART, kind);
+    }
+
+    private String writes(List<Request> requests) {
+        return String.join(
+                " and ",
+                Lists.transform(
+                        operation.stepsOfTail(), each -> requests.get(each).name()));
+    }
+
+    private String headline(List<Request> requests) {
+        String request = actual.table();
+        String cause = operation.tail.isEmpty()
+                ? ""
+                : operation.isRace ? " after a race of " + writes(requests) : " after a failed " + writes(requests);
+        return switch (kind) {
+            case STATUSES_OF_RACE -> "A race of " + writes(requests) + " had statuses that no serial order has";
+            case STALE_READ -> request + " contradicts the rows" + cause;
+            case UNUSUAL_READ -> request + " returned an unusual result at the end, although the rows are right";
+            case RESPONSE -> request + " had an unusual response, although the rows are right";
+            case TWO_SUCCESSES ->
+                "Two copies of " + request + " succeeded with different responses, although a repetition is rejected";
+        };
+    }
+
+    private Difference describe(int operations, List<Request> requests) {
+        String headline = headline(requests);
+        List<String> introduction = new ArrayList<>(List.of(
+                headline + " (" + operation.id
+                        + (operations == 1 ? "" : ", and " + Quantities.count(operations - 1, "more operation")) + ").",
+                operation.describeResponses(requests)));
+        // If the statuses differ, the bodies have nothing in common.
+        boolean hasOtherStatus = expected.differences(actual).contains(Responses.STATUS);
+        RowDiff diff = hasOtherStatus
+                ? new RowDiff(countsOf(statusOf(expected)), countsOf(statusOf(actual)))
+                : new RowDiff(countsOf(expected), countsOf(actual));
+        List<String> remarks = new ArrayList<>(List.of(kind.remark));
+        if (!kind.isFailure) {
+            remarks.add("If it is harmless, accept the finding, or add " + Learned.settingFor(Set.of(actual.table()))
+                    + ".");
+        }
+        List<String> lines = new ArrayList<>(introduction);
+        lines.addAll(
+                kind == Kind.TWO_SUCCESSES
+                        ? diff.sideBySide("one copy", "the other copy")
+                        : diff.sideBySide("closest serial order", "this run"));
+        lines.addAll(remarks);
+        WrongData data = new WrongData(
+                String.join("\n", lines),
+                List.of(),
+                List.of(),
+                List.of(operation.id),
+                List.of(),
+                operation.tail.isEmpty() ? 0 : operation.tail.get(0).startNanos,
+                new WrongData.Parts(introduction, diff.changes(), remarks));
+        return new Difference(step, headline, evidence(requests), data);
+    }
+
+    private static Row statusOf(Row response) {
+        return Row.whole(response.table(), ImmutableMap.of(Responses.STATUS, response.wholeValueOf(Responses.STATUS)));
+    }
+
+    private static Counts countsOf(Row row) {
+        return Counts.of(Stream.of(row));
+    }
+}

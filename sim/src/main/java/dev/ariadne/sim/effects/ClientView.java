@@ -1,0 +1,222 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
+import dev.ariadne.sim.effects.ClientMismatch.Kind;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Compares the responses and the final reads of each operation whose rows are right with those of the trials that have these rows. One run uses an
+ * object of this class.
+ */
+final class ClientView {
+    private final Specification specification;
+    private final Learned learned;
+    private final Service service;
+    private final Observer observer;
+    private final Responses responses;
+    private final ResponseMasks masks;
+    private final Set<Operation> compared = new HashSet<>();
+    private final Map<Row, Row> learnedResponses = new HashMap<>();
+
+    ClientView(Specification specification, Service service, Observer observer, List<Operation> priming) {
+        this.specification = specification;
+        this.service = service;
+        this.observer = observer;
+        learned = specification.learned;
+        responses = new Responses(specification.settings, observer.reader);
+        masks = learned.responses.masks.copy();
+        for (Operation operation : priming) {
+            operation.prefix.forEach(attempt -> masks.hideValuesOfRun(responses.rowOf(attempt, operation)));
+        }
+    }
+
+    /** Sends the final reads, and returns the mismatches of the operations that no earlier call has compared. */
+    List<ClientMismatch> compare(List<Operation> operations) {
+        List<Operation> added = new ArrayList<>(operations);
+        added.removeIf(operation -> !compared.add(operation) && !operation.isPriming);
+        Snapshot snapshot = observer.snapshot();
+        List<ClientMismatch> mismatches = new ArrayList<>();
+        for (Operation operation : added) {
+            if (!operation.tail.isEmpty() && operation.tail.stream().noneMatch(this::hasUnknownStatus)) {
+                compareResponses(operation, matchesOf(operation, snapshot)).ifPresent(mismatches::add);
+            }
+        }
+        mismatches.addAll(awaitRightReads(added, snapshot));
+        return mismatches;
+    }
+
+    /** Such a status has a warning of its own. */
+    private boolean hasUnknownStatus(Attempt attempt) {
+        return attempt.isAcknowledged()
+                && !specification.resultsOf(attempt.step).contains(attempt.result);
+    }
+
+    /** Returns the trials that the responses of an operation permit and whose rows it has. */
+    private List<Trial> matchesOf(Operation operation, Snapshot snapshot) {
+        Counts actual = specification.maskOwned(snapshot.rowsOf(operation));
+        return specification.permittedFor(operation).stream()
+                .filter(effect -> effect.owned().equals(actual))
+                .flatMap(effect -> Stream.ofNullable(effect.trial()))
+                .toList();
+    }
+
+    private List<Row> masked(List<Row> ofTrials) {
+        return Lists.transform(ofTrials, row -> learnedResponses.computeIfAbsent(row, masks::apply));
+    }
+
+    private Optional<ClientMismatch> compareResponses(Operation operation, List<Trial> matches) {
+        List<Attempt> successes = operation.tail.stream()
+                .filter(attempt -> Responses.isSuccess(attempt) && isComparedWrite(attempt.step))
+                .toList();
+        if (matches.isEmpty() || successes.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Trial> sameStatuses = matches.stream()
+                .filter(trial -> successes.stream().allMatch(attempt -> hasStatus(trial, attempt)))
+                .toList();
+        if (sameStatuses.isEmpty()) {
+            // After a fault, a retry can complete the work of a failed attempt, and then respond like a repetition.
+            Kind kind = operation.isRace ? Kind.STATUSES_OF_RACE : Kind.RESPONSE;
+            return Optional.of(firstMismatch(kind, operation, successes, matches.get(0), this::hasStatus));
+        }
+        for (int step : operation.stepsOfTail()) {
+            List<Attempt> copies =
+                    successes.stream().filter(each -> each.step == step).toList();
+            long bodies = copies.stream().map(responses::cellsOf).distinct().count();
+            if (sameStatuses.stream().allMatch(trial -> successesOf(trial, step) < bodies)) {
+                return Optional.of(new ClientMismatch(
+                        Kind.TWO_SUCCESSES,
+                        operation,
+                        step,
+                        Row.whole(responses.nameOf(step), responses.cellsOf(copies.get(0))),
+                        Row.whole(responses.nameOf(step), responses.cellsOf(copies.get(copies.size() - 1)))));
+            }
+        }
+        Match hasBody =
+                (trial, attempt) -> masked(trial.responses).contains(masks.apply(responses.rowOf(attempt, operation)));
+        return sameStatuses.stream().anyMatch(trial -> successes.stream().allMatch(each -> hasBody.test(trial, each)))
+                ? Optional.empty()
+                : Optional.of(firstMismatch(Kind.RESPONSE, operation, successes, sameStatuses.get(0), hasBody));
+    }
+
+    /** Says whether a trial has a response like that of an attempt. */
+    private interface Match {
+        boolean test(Trial trial, Attempt attempt);
+    }
+
+    private boolean isComparedWrite(int step) {
+        return (specification.settings.requests().get(step).isWrite() || learned.responses.writingReads.contains(step))
+                && !observer.reader.isIgnored(responses.nameOf(step));
+    }
+
+    private boolean hasStatus(Trial trial, Attempt attempt) {
+        return trial.operation.copiesOf(attempt.step).stream().anyMatch(each -> each.result.equals(attempt.result));
+    }
+
+    private static long successesOf(Trial trial, int step) {
+        return trial.operation.copiesOf(step).stream()
+                .filter(Responses::isSuccess)
+                .count();
+    }
+
+    private ClientMismatch firstMismatch(
+            Kind kind, Operation operation, List<Attempt> successes, Trial trial, Match match) {
+        Attempt wrong = successes.stream()
+                .filter(attempt -> !match.test(trial, attempt))
+                .findFirst()
+                .orElseThrow();
+        Row actual = masks.apply(responses.rowOf(wrong, operation));
+        List<Row> ofStep = masked(trial.responses).stream()
+                .filter(row -> row.table().equals(actual.table()))
+                .toList();
+        return ClientMismatch.closest(kind, operation, wrong.step, ofStep, actual);
+    }
+
+    /** A read may lag behind the rows for the whole recovery limit. A mismatch that can only be a question is not worth that wait. */
+    private List<ClientMismatch> awaitRightReads(List<Operation> operations, Snapshot first) {
+        List<ClientMismatch> mismatches = compareReads(operations, first);
+        Duration waited = Duration.ZERO;
+        while (!mismatches.isEmpty()) {
+            Duration limit = specification.settings.recoveryLimit();
+            if (mismatches.stream().noneMatch(ClientMismatch::isFailure)) {
+                limit = Comparators.min(limit, learned.settlingTime().plusSeconds(10));
+            }
+            if (waited.compareTo(limit) >= 0) {
+                break;
+            }
+            Duration time = Comparators.min(waited.multipliedBy(2).plusSeconds(2), limit.minus(waited));
+            service.idle(time);
+            waited = waited.plus(time);
+            // The first operations have aged meanwhile, like the suspects. If their reads change too, that is no bug.
+            Stream<Operation> suspects = Stream.concat(
+                    mismatches.stream().map(ClientMismatch::operation),
+                    operations.stream().filter(each -> each.isPriming));
+            mismatches = compareReads(suspects.distinct().toList(), observer.snapshot());
+        }
+        return mismatches;
+    }
+
+    private List<ClientMismatch> compareReads(List<Operation> operations, Snapshot snapshot) {
+        List<ClientMismatch> all = new ArrayList<>();
+        for (int step : learned.responses.finalReads) {
+            List<ClientMismatch> ofStep = operations.stream()
+                    .flatMap(operation -> compareRead(operation, step, matchesOf(operation, snapshot)).stream())
+                    .toList();
+            // If an operation without a fault or a race differs too, the read may depend on the time or on the process.
+            boolean isReliable =
+                    ofStep.stream().noneMatch(each -> each.operation().tail.isEmpty());
+            ofStep.forEach(each -> all.add(isReliable ? each : each.as(Kind.UNUSUAL_READ)));
+        }
+        return all;
+    }
+
+    private Optional<ClientMismatch> compareRead(Operation operation, int step, List<Trial> matches) {
+        List<Row> permitted = masked(Trial.finalReadsOf(matches, step));
+        if (permitted.isEmpty()) {
+            return Optional.empty();
+        }
+        Attempt attempt = service.read(operation, step);
+        Row actual = masks.apply(responses.rowOf(attempt, operation));
+        if (!Responses.showsData(attempt) || permitted.contains(actual)) {
+            return Optional.empty();
+        }
+        Kind kind = contradictsRows(operation, matches.get(0), step, actual) ? Kind.STALE_READ : Kind.UNUSUAL_READ;
+        return Optional.of(ClientMismatch.closest(kind, operation, step, permitted, actual));
+    }
+
+    /** Returns whether a read has a result that only the orders with other rows have. */
+    private boolean contradictsRows(Operation operation, Trial match, int step, Row actual) {
+        Predicate<Trial> showsActual =
+                trial -> masked(Trial.finalReadsOf(List.of(trial), step)).contains(actual);
+        List<Trial> others = learned.trials.stream().filter(showsActual).toList();
+        Counts rows = specification.effectOf(match).owned();
+        if (others.isEmpty()
+                || others.stream()
+                        .anyMatch(trial -> specification.effectOf(trial).owned().equals(rows))) {
+            return false;
+        }
+        // The read may show ignored data, which a fault or a second write may rightly have changed.
+        boolean mayShowIgnoredData = operation.racingRead == null
+                && observer.reader.usedIgnores.stream().anyMatch(name -> !isOfRequest(name));
+        // A client that has never received a response may lack a cookie, without which it sees nothing.
+        boolean mayLackCookie = others.stream().anyMatch(trial -> trial.order.isEmpty())
+                && operation.stepsOfTail().stream()
+                        .anyMatch(sent -> operation.copiesOf(sent).stream().noneMatch(Attempt::isAcknowledged));
+        return !mayShowIgnoredData && !mayLackCookie;
+    }
+
+    private boolean isOfRequest(String ignored) {
+        return specification.settings.requests().stream().anyMatch(request -> ignored.startsWith(request.name()));
+    }
+}
