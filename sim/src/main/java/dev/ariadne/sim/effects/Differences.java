@@ -15,14 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Groups the mismatches of a comparison, and describes the first of each group. */
+/** Groups the mismatches and the questions of a comparison, and describes the first of each group. */
 final class Differences {
     private final Specification specification;
     private final Comparison comparison;
     private final List<Operation> operations;
 
     /** @param operation null if no operation is known to have caused the difference */
-    private record Case(@Nullable Operation operation, List<Integer> steps, RowDiff diff, String remark) {
+    private record Case(
+            @Nullable Operation operation, List<Integer> steps, RowDiff diff, String remark, boolean isQuestion) {
         boolean isRace() {
             return operation != null && operation.isRace;
         }
@@ -38,7 +39,8 @@ final class Differences {
         Stream<Case> ofOwners = comparison.mismatches.stream()
                 .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), ""));
         Stream<Case> ofCommon = Stream.of(
-                        comparison.excess.filter(Row::isWhole), comparison.excess.filter(row -> !row.isWhole()))
+                        comparison.wrongCommon.filter(Row::isWhole),
+                        comparison.wrongCommon.filter(row -> !row.isWhole()))
                 .filter(excess -> !excess.isEmpty())
                 .map(this::caseOf);
         List<Case> cases = Stream.concat(ofOwners, ofCommon).toList();
@@ -48,8 +50,24 @@ final class Differences {
                 .filter(group ->
                         !group.contains(byHeadline.get(headline(group.get(0))).get(0)));
         return Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
-                .map(this::describe)
+                .map(group -> describe(group, headline(group.get(0)), evidenceOf(group.get(0))))
                 .toList();
+    }
+
+    List<Difference> questions() {
+        List<Difference> all = new ArrayList<>();
+        for (List<Question> equal : Multimaps.asMap(Multimaps.index(comparison.questions, Question::evidence))
+                .values()) {
+            Question first = equal.get(0);
+            List<Case> group = equal.stream()
+                    .map(Question::operation)
+                    .distinct()
+                    .map(operation -> new Case(
+                            operation, List.of(first.step()), first.diff(), first.advice(), /* isQuestion= */ true))
+                    .toList();
+            all.add(describe(group, first.claim(), first.evidence()));
+        }
+        return all;
     }
 
     private Evidence evidenceOf(Case found) {
@@ -57,7 +75,8 @@ final class Differences {
     }
 
     private Case caseOf(Counts excess) {
-        RowDiff diff = new RowDiff(comparison.common.minus(excess), comparison.common);
+        Counts actual = comparison.common.plus(comparison.bookkeeping.filter(Row::isNumber));
+        RowDiff diff = new RowDiff(actual.minus(excess), actual);
         if (excess.rows().noneMatch(Row::isWhole)) {
             return caseOf(null, diff, "All operations share these rows. The table shows their total change.");
         }
@@ -94,7 +113,8 @@ final class Differences {
         boolean namesTail = operation != null
                 && !tail.isEmpty()
                 && (operation.isRace || writers.isEmpty() || writers.containsAll(tail));
-        return new Case(operation, namesTail ? tail : writers.isEmpty() ? all : writers, diff, remark);
+        return new Case(
+                operation, namesTail ? tail : writers.isEmpty() ? all : writers, diff, remark, /* isQuestion= */ false);
     }
 
     private String nameOf(int step) {
@@ -122,21 +142,21 @@ final class Differences {
                         : " left " + found.diff.summary());
     }
 
-    private Difference describe(List<Case> group) {
+    private Difference describe(List<Case> group, String headline, Evidence evidence) {
         Case first = group.get(0);
         Operation operation = first.operation;
         List<String> lines = new ArrayList<>();
         if (operation == null) {
-            lines.add(headline(first) + ".");
+            lines.add(headline + ".");
         } else {
-            lines.add(headline(first) + " (" + operation.id
+            lines.add(headline + " (" + operation.id
                     + (group.size() == 1 ? "" : ", and " + Quantities.count(group.size() - 1, "more operation"))
                     + ").");
             lines.add(operation.describeResponses(specification.settings.requests()));
         }
         List<String> remarks = new ArrayList<>(List.of(first.remark));
         Set<String> tables = first.diff.tables(RowDiff.Kind.values());
-        if (!tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
+        if (!first.isQuestion && !tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
             remarks.add("If this data is only a history, add " + Learned.settingFor(tables) + ".");
         }
         remarks.removeIf(String::isEmpty);
@@ -152,8 +172,8 @@ final class Differences {
                         .toList();
         return new Difference(
                 first.steps.get(0),
-                headline(first),
-                evidenceOf(first),
+                headline,
+                evidence,
                 new WrongData(
                         String.join("\n", lines),
                         List.copyOf(first.diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),

@@ -128,9 +128,7 @@ public final class EffectsCheck {
 
         Comparison comparison = awaitCleanData(operations, limit.minus(waited));
         // A lease may have blocked the earlier retries, and the loser of a race has had none.
-        Stream<Operation> suspects = comparison.excess.isEmpty()
-                ? comparison.mismatches.stream().map(Comparison.Mismatch::operation)
-                : operations.stream();
+        Stream<Operation> suspects = comparison.excess.isEmpty() ? comparison.suspects.stream() : operations.stream();
         if (retry(suspects)) {
             comparison = awaitCleanData(
                     operations,
@@ -176,7 +174,8 @@ public final class EffectsCheck {
                 return false;
             }
             service.idle(specification.learned.delay.multipliedBy(2).plus(specification.learned.commonWait));
-            if (!new Comparison(specification, List.of(control), observer.snapshot(), before).isClean()) {
+            if (!new Comparison(specification, List.of(control), observer.snapshot(), before, Disturbance.NONE)
+                    .isClean()) {
                 return false;
             }
         }
@@ -184,9 +183,13 @@ public final class EffectsCheck {
     }
 
     private Comparison awaitCleanData(List<Operation> operations, Duration limit) {
+        // A run with races holds threads, but it has no faults.
+        Disturbance disturbance =
+                operations.stream().anyMatch(each -> each.isRace) ? Disturbance.NONE : service.disturbance();
         Duration waited = Duration.ZERO;
         while (true) {
-            Comparison comparison = new Comparison(specification, operations, observer.snapshot(), earlierCommon);
+            Comparison comparison =
+                    new Comparison(specification, operations, observer.snapshot(), earlierCommon, disturbance);
             if (comparison.isClean() || waited.compareTo(limit) >= 0) {
                 return comparison;
             }
@@ -238,9 +241,10 @@ public final class EffectsCheck {
                         difference + " in " + String.join(", ", places) + ". If that is correct, add "
                                 + Learned.settingFor(places) + ".",
                         (one, other) -> one + "\n" + other));
+        Differences differences = new Differences(specification, comparison, operations);
         return new Result(
-                new Differences(specification, comparison, operations).all(),
-                List.of(),
+                differences.all(),
+                differences.questions(),
                 doubts,
                 EffectsSummary.of(specification, operations, comparison.excuses, observer.reader));
     }

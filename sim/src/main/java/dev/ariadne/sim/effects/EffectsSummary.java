@@ -56,14 +56,11 @@ public record EffectsSummary(
                                 + " s for background work. Later effects are not checked, and a run whose data is right may end sooner."));
         limits.add("The order, the headers and identical copies of messages are not compared.");
         Trial.byOrder(learned.trials, any -> true).stream()
-                .filter(group -> group.stream()
-                                .map(trial -> specification.effectOf(trial).all())
-                                .distinct()
-                                .count()
-                        > 1)
+                .filter(group ->
+                        !group.agreesOn(trial -> specification.effectOf(trial).all()))
                 .forEach(group ->
                         limits.add("The result of this order depends on timing, and each of its results is accepted: "
-                                + group.get(0).order.stream()
+                                + group.first().order.stream()
                                         .map(step ->
                                                 settings.requests().get(step).name())
                                         .collect(Collectors.joining(", "))));
@@ -84,7 +81,7 @@ public record EffectsSummary(
                     .forEach(row -> Maps.filterValues(row.cells(), StoredRow.TIME::equals)
                             .keySet()
                             .forEach(column -> notCompared.put(
-                                    row.table() + "." + column, "it is a time, so only its presence is compared")));
+                                    row.table() + "." + column, "it is a time, so only whole days are compared")));
             Orders.upTo(step).stream()
                     .filter(first -> request.isWrite()
                             && settings.requests().get(first).isWrite()
@@ -98,6 +95,12 @@ public record EffectsSummary(
                         notCompared.put(column, "its format could not be read, so it is compared only as a text"));
         notCompared.putAll(specification.masks.reasons());
         notCompared.putAll(learned.responses.notCompared(settings.requests()));
+
+        specification
+                .dates()
+                .irregular
+                .forEach(column -> notCompared.put(
+                        column.place(), "its date differs between equal operations, so only its presence is compared"));
         learned.skipped.forEach(
                 (place, reason) -> notCompared.put(place + " (shared rows and rows without an owner)", reason));
         learned.summed.forEach(place -> notCompared.put(

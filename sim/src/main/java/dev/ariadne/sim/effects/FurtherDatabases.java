@@ -44,10 +44,11 @@ final class FurtherDatabases implements Serializable {
         });
         var groups = Trial.byOrder(List.copyOf(twins.values()), pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
         masks.learn(groups);
-        for (List<Trial> group : groups) {
-            Counts first = group.get(0).owned().map(masks::apply);
-            group.forEach(twin ->
-                    irregular.addAll(twin.owned().map(masks::apply).minus(first).tables()));
+        for (TrialGroup group : groups) {
+            Counts first = group.first().owned().map(masks::apply);
+            group.trials()
+                    .forEach(twin -> irregular.addAll(
+                            twin.owned().map(masks::apply).minus(first).tables()));
         }
     }
 

@@ -17,10 +17,13 @@ import java.util.stream.Collectors;
 /** Describes the references among the rows of one operation, regardless of the values of their generated keys. */
 final class KeyGraph {
     private final Specification specification;
-    private final Map<List<?>, Counts> ofTrials = new HashMap<>();
+    private final Map<View, Counts> ofTrials = new HashMap<>();
 
     /** For each saved value, the prefixes with which it has always been the key of a row. A serial number has several by chance. */
     private final Map<String, Set<String>> prefixes = new HashMap<>();
+
+    /** A trial, and the names of the saved values that label its keys. */
+    private record View(Trial trial, Set<String> names) {}
 
     KeyGraph(Specification specification) {
         this.specification = specification;
@@ -50,7 +53,7 @@ final class KeyGraph {
 
     Counts of(Trial trial, Set<String> names) {
         return ofTrials.computeIfAbsent(
-                List.of(trial, Set.copyOf(names)), any -> of(trial.rows, trial.operation, names));
+                new View(trial, Set.copyOf(names)), any -> of(trial.rows, trial.operation, names));
     }
 
     /** Returns the rows, with each key replaced by the name under which it was saved, or else by a description of its row. */

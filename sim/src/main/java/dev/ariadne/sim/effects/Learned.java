@@ -10,6 +10,7 @@ import com.google.common.collect.TreeMultiset;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,8 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 @SuppressWarnings("serial")
 public final class Learned implements Serializable {
     static final String IN_BACKGROUND = "it changes without requests";
+
+    static final String IRREGULAR = "equal operations change it by different amounts";
 
     /** If more than one in this many orders leave different numbers of rows, their trials are too few to show all correct results. */
     private static final int VARYING_ORDERS_ONE_IN = 4;
@@ -41,6 +44,15 @@ public final class Learned implements Serializable {
 
     /** The shared columns of which only the total is compared, because equal operations change different rows. */
     final Set<String> summed = new TreeSet<>();
+
+    /** The shared columns that equal operations change equally, but whose names suggest that they count attempts or allocate keys. */
+    final Set<String> sharedBookkeeping = new TreeSet<>();
+
+    /** Whether all trials have recorded their changes of those columns. */
+    boolean hasWatchedBookkeeping = true;
+
+    /** The rows that an operation has between its commits. Only the learning run records them, because races need none. */
+    final Set<Row> passingRows = new LinkedHashSet<>();
 
     /** The tables whose rows change after the response. */
     final Set<String> lateTables = new TreeSet<>();
@@ -67,19 +79,18 @@ public final class Learned implements Serializable {
 
     /** Selects the data that can be compared. Only trials with pauses must agree, because a request can otherwise overtake background work. */
     void complete(Settings settings, Set<String> changedMeanwhile) {
-        List<List<Trial>> groups = Trial.byOrder(trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
+        List<TrialGroup> groups = Trial.byOrder(trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
         masks.learn(groups).learn(Trial.byOrder(trials, pace -> pace == Trial.Pace.NO_PAUSE));
         Set<String> places = new TreeSet<>(changedMeanwhile);
-        trials.forEach(trial -> places.addAll(
-                trial.common.filter(row -> !masks.isBookkeeping(row)).places()));
+        trials.forEach(trial -> places.addAll(trial.common.places()));
         places.removeAll(skipped.keySet());
         places.forEach(place -> classify(settings, groups, place, changedMeanwhile.contains(place)));
 
         Specification specification = new Specification(settings, this, masks.copy());
         Multiset<String> written = TreeMultiset.create();
         Multiset<String> varying = TreeMultiset.create();
-        for (List<Trial> group : groups) {
-            List<Counts> results = group.stream()
+        for (TrialGroup group : groups) {
+            List<Counts> results = group.trials().stream()
                     .map(trial -> specification.effectOf(trial).all())
                     .toList();
             results.stream().flatMap(each -> each.tables().stream()).distinct().forEach(written::add);
@@ -103,7 +114,8 @@ public final class Learned implements Serializable {
                 String.join(" or ", settings.stores().keySet()));
         // A single write overtakes no background work, so a rare result of it is a bug, and must not become the
         // specification.
-        for (List<Trial> group : Trial.byOrder(trials, any -> true)) {
+        for (TrialGroup ofOrder : Trial.byOrder(trials, any -> true)) {
+            List<Trial> group = ofOrder.trials();
             if (group.get(0).order.stream()
                             .filter(step -> settings.requests().get(step).isWrite())
                             .count()
@@ -119,16 +131,21 @@ public final class Learned implements Serializable {
         }
     }
 
-    private void classify(Settings settings, List<List<Trial>> groups, String place, boolean hasChangedMeanwhile) {
+    private void classify(Settings settings, List<TrialGroup> groups, String place, boolean hasChangedMeanwhile) {
         Function<Trial, Counts> change =
                 trial -> trial.common.filter(row -> row.place().equals(place)).map(masks::apply);
         List<Counts> changes =
                 trials.stream().map(change).filter(each -> !each.isEmpty()).toList();
         boolean isRegular = !changes.isEmpty() && agree(groups, change);
         boolean isRare = changes.size() * RARE_CHANGES_ONE_IN < trials.size();
-        if (Vocabulary.SEQUENCE.matches(place)
-                && changes.stream().flatMap(Counts::rows).allMatch(Row::isNumber)) {
-            skipped.put(place, "its name suggests that it allocates keys");
+        if (changes.stream().flatMap(Counts::rows).anyMatch(masks::isBookkeeping)
+                || (Vocabulary.SEQUENCE.matches(place)
+                        && changes.stream().flatMap(Counts::rows).allMatch(Row::isNumber))) {
+            if (isRegular && !hasChangedMeanwhile && hasWatchedBookkeeping) {
+                sharedBookkeeping.add(place);
+            } else {
+                skipped.put(place, hasChangedMeanwhile ? IN_BACKGROUND : IRREGULAR);
+            }
         } else if (isRegular && !(isRare && hasChangedMeanwhile)) {
             return; // a restart that changes this data is a finding
         } else if (hasChangedMeanwhile) {
@@ -149,9 +166,8 @@ public final class Learned implements Serializable {
         }
     }
 
-    private static boolean agree(List<List<Trial>> groups, Function<Trial, Counts> result) {
-        return groups.stream()
-                .allMatch(group -> group.stream().map(result).distinct().count() == 1);
+    private static boolean agree(List<TrialGroup> groups, Function<Trial, Counts> result) {
+        return groups.stream().allMatch(group -> group.agreesOn(result));
     }
 
     static Row asTotal(Row number) {

@@ -103,7 +103,28 @@ public final class Learner {
                 && learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
             checkLongSeries();
         }
+        if (!isForRaces) {
+            followOneOperation();
+        }
         return learned;
+    }
+
+    /** Records the rows between the commits of an operation. Work that a fault leaves in such a state is unfinished. */
+    private void followOneOperation() {
+        Operation operation = service.newOperation();
+        Counts before = observer.snapshot().common();
+        for (int step = 0; step < settings.requests().size() && operation.tail.isEmpty(); step++) {
+            service.follow(operation, step, learned.delay.multipliedBy(2), () -> {
+                Snapshot now = observer.snapshot();
+                now.rowsOf(operation).forEach(row -> learned.passingRows.add(row.renamed()));
+                now.common()
+                        .minus(before)
+                        .filter(Row::isWhole)
+                        .positive()
+                        .rows()
+                        .forEach(learned.passingRows::add);
+            });
+        }
     }
 
     /** Measures how late the effects appear, and finds the data that keeps changing without requests. */
@@ -126,7 +147,9 @@ public final class Learner {
             learned.delay = ofOwners.isEmpty() ? learned.delay : age;
             learned.lateTables.addAll(ofOwners.tables());
             previous = latest;
-            latest = compared(now.common().minus(last.common())).places();
+            Counts ofCommon = compared(now.common().minus(last.common()));
+            learned.lateTables.addAll(ofCommon.filter(Row::isNumber).tables());
+            latest = ofCommon.places();
             for (String place : latest) {
                 lastChanges.put(place, age);
             }
@@ -180,11 +203,8 @@ public final class Learner {
                 new Specification(settings, learned, new Masks().learn(Trial.byOrder(learned.trials, any -> true)));
         // A poller may have run early by chance, so that the effects of one trial have arrived during the next one.
         boolean isIrregular = Trial.byOrder(learned.trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH).stream()
-                .anyMatch(group -> group.stream()
-                                .map(trial -> sofar.effectOf(trial).common())
-                                .distinct()
-                                .count()
-                        > 1);
+                .anyMatch(
+                        group -> !group.agreesOn(trial -> sofar.effectOf(trial).common()));
         if (isIrregular
                 && !learned.commonWait.equals(WAIT_MIN)
                 && learned.commonWait.compareTo(POLLING_PERIOD_MAX) < 0) {
@@ -222,7 +242,7 @@ public final class Learner {
         Snapshot restarted = observer.snapshot();
         learned.trials.forEach(
                 trial -> learned.masks.hideChangesOfRestart(trial.rows, restarted.rowsOf(trial.operation)));
-        Set<String> changed = compared(takeChanges()).places();
+        Set<String> changed = takeChanges().map(unlearnedMasks::apply).places();
         observer.prime();
         service.idle(learned.commonWait);
         takeChanges();
@@ -252,6 +272,10 @@ public final class Learner {
                         .anyMatch(trial -> !learned.skipped
                                 .keySet()
                                 .containsAll(compared(trial.common).places()));
+        if (!watchesCommon && learned.trials.stream().anyMatch(this::changesSharedBookkeeping)) {
+            watchesCommon = service.watchesSharedBookkeeping();
+            learned.hasWatchedBookkeeping = watchesCommon;
+        }
         List<Trial> trials = new ArrayList<>();
         while (trials.size() < TRIALS_MIN) {
             orders.forEach(order -> trials.add(new Trial(service.newOperation(), order, pace)));
@@ -282,9 +306,16 @@ public final class Learner {
         }
     }
 
+    private boolean changesSharedBookkeeping(Trial trial) {
+        return trial.common
+                .map(unlearnedMasks::applyExactly)
+                .rows()
+                .anyMatch(row -> !changedMeanwhile.contains(row.place()) && !learned.skipped.containsKey(row.place()));
+    }
+
     private void idle(Duration time) {
         service.idle(time);
-        changedMeanwhile.addAll(compared(takeChanges()).places());
+        changedMeanwhile.addAll(takeChanges().map(unlearnedMasks::apply).places());
     }
 
     /** Returns the changes of the common data since the previous call. */
@@ -310,10 +341,13 @@ public final class Learner {
         }
         service.idle(learned.watched);
         Specification specification = new Specification(settings, learned, learned.masks.copy());
-        Set<String> wrong = new Comparison(specification, series, observer.snapshot(), common)
-                .excess
+        Comparison comparison = new Comparison(specification, series, observer.snapshot(), common, Disturbance.NONE);
+        comparison
+                .excessOfBookkeeping
                 .filter(Row::isNumber)
-                .places();
+                .places()
+                .forEach(place -> learned.skipped.put(place, Learned.IRREGULAR));
+        Set<String> wrong = comparison.excess.filter(Row::isNumber).places();
         if (!wrong.isEmpty()) {
             throw Learned.impossible(
                     settings,

@@ -2,6 +2,7 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +40,17 @@ final class Masks implements Serializable {
     /** A word of a varying column is compared only if this many trials agree on it. Fewer could agree by chance. */
     private static final int STABLE_TRIALS_MIN = 4;
 
-    /** A column named like a version is compared if it distinguishes this many rows of an operation. */
+    /** A column named like a version is not bookkeeping if it distinguishes this many rows of an operation. */
     private static final int NUMBERED_ROWS_MIN = 3;
 
     private final Map<String, Mask> byColumn = new TreeMap<>();
+
+    /** The columns that have the name of bookkeeping, but distinguish the rows of an operation. */
+    private final Set<Column> numbering = new HashSet<>();
+
+    private final Map<Column, Boolean> bookkeeping = new HashMap<>();
     private final Map<Row, Row> masked = new HashMap<>();
+    private final Map<Row, Row> maskedExactly = new HashMap<>();
 
     private enum Level {
         NONE(""),
@@ -50,8 +58,7 @@ final class Masks implements Serializable {
         WORDS_WITH_DIGITS("its words with digits differ between equal operations; the other words are compared"),
         VALUE("it differs between equal operations"),
         PRESENCE("it is null in only some of several equal operations"),
-        RESTART("a restart changes it in existing rows, so its values before and after a restart count as equal"),
-        BOOKKEEPING("its name suggests that it counts or describes attempts");
+        RESTART("a restart changes it in existing rows, so its values before and after a restart count as equal");
 
         final String reason;
 
@@ -70,7 +77,7 @@ final class Masks implements Serializable {
                 case WORDS_WITH_DIGITS -> hide(value, Masks::hasDigit);
                 case VALUE -> Optional.of("*");
                 case RESTART -> Optional.of(value).filter(any -> !stable.contains(value));
-                case PRESENCE, BOOKKEEPING -> Optional.empty();
+                case PRESENCE -> Optional.empty();
             };
         }
 
@@ -80,82 +87,114 @@ final class Masks implements Serializable {
         }
     }
 
+    /** The values of one column in the rows of one trial. */
+    private record Sample(List<String> values) {
+        List<String> maskedBy(Mask mask) {
+            return values.stream()
+                    .flatMap(value -> mask.apply(value).stream())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** The samples of one column from the trials of one order. */
+    private record SampleGroup(List<Sample> samples) {
+        boolean agreesUnder(Mask mask) {
+            List<String> first = samples.get(0).maskedBy(mask);
+            return samples.stream().allMatch(sample -> sample.maskedBy(mask).equals(first));
+        }
+    }
+
     Masks copy() {
         Masks copy = new Masks();
         copy.byColumn.putAll(byColumn);
+        copy.numbering.addAll(numbering);
         return copy;
     }
 
     /** Chooses the mask of each column that has none yet. */
-    Masks learn(List<List<Trial>> groups) {
-        Map<List<String>, List<List<List<String>>>> samples = new LinkedHashMap<>();
-        for (List<Trial> group : groups) {
-            List<ListMultimap<String, Row>> trials = group.stream()
-                    .<ListMultimap<String, Row>>map(
-                            trial -> Multimaps.index(trial.newRows().copies().toList(), Row::table))
-                    .toList();
-            trials.get(0).asMap().forEach((table, first) -> {
-                List<List<Row>> alike = trials.stream()
-                        .map(each -> each.get(table))
-                        .filter(rows -> rows.size() == first.size())
-                        .toList();
-                alike.stream()
-                        .flatMap(List::stream)
-                        .flatMap(row -> row.cells().keySet().stream())
-                        .distinct()
-                        .forEach(column -> samples.computeIfAbsent(List.of(table, column), any -> new ArrayList<>())
-                                .add(alike.stream()
-                                        .map(rows -> valuesOf(rows.stream(), column))
-                                        .toList()));
-            });
+    Masks learn(List<TrialGroup> groups) {
+        ListMultimap<Column, SampleGroup> samples = LinkedListMultimap.create();
+        for (TrialGroup group : groups) {
+            addSamples(group, samples);
         }
-        samples.forEach(
-                (name, values) -> byColumn.computeIfAbsent(String.join(".", name), any -> choose(name.get(1), values)));
+        for (Column column : samples.keySet()) {
+            if (!byColumn.containsKey(column.place())) {
+                byColumn.put(column.place(), choose(samples.get(column)));
+                if (numbersRows(samples.get(column))) {
+                    numbering.add(column);
+                }
+            }
+        }
         return this;
     }
 
-    private static List<String> valuesOf(Stream<Row> rows, String column) {
-        return rows.flatMap(row -> Stream.ofNullable(row.cells().get(column))).toList();
-    }
-
-    /** @param groups the values of the column in each trial of each order */
-    private static Mask choose(String column, List<List<List<String>>> groups) {
-        List<List<String>> trials = groups.stream().flatMap(List::stream).toList();
-        boolean numbersRows = trials.stream().anyMatch(values -> values.size() >= NUMBERED_ROWS_MIN)
-                && trials.stream().allMatch(values -> Set.copyOf(values).size() == values.size());
-        if (Vocabulary.isBookkeeping(column) && !numbersRows) {
-            return new Mask(Level.BOOKKEEPING, Set.of());
+    /** Only the trials with equally many rows in a table are comparable. */
+    private static void addSamples(TrialGroup group, ListMultimap<Column, SampleGroup> samples) {
+        List<ListMultimap<String, Row>> tablesOfTrials = new ArrayList<>();
+        for (Trial trial : group.trials()) {
+            tablesOfTrials.add(Multimaps.index(trial.newRows().copies().toList(), Row::table));
         }
-        Multiset<String> agreeing = HashMultiset.create();
-        groups.stream().filter(group -> group.size() > 1).forEach(group -> {
-            Set<String> inAll = wordsOf(group.get(0));
-            group.forEach(values -> inAll.retainAll(wordsOf(values)));
-            inAll.forEach(word -> agreeing.add(word, group.size()));
-        });
-        Set<String> stable =
-                Set.copyOf(Sets.filter(agreeing.elementSet(), word -> agreeing.count(word) >= STABLE_TRIALS_MIN));
-        boolean hasStableText =
-                trials.stream().flatMap(List::stream).anyMatch(value -> !StoredRow.IS_NUMBER.test(value))
-                        && !stable.isEmpty();
-        return Stream.of(Level.values())
-                .filter(level -> level == Level.VARYING_WORDS
-                        ? !stable.isEmpty()
-                        : level != Level.WORDS_WITH_DIGITS || hasStableText)
-                .map(level -> new Mask(level, stable))
-                .filter(mask -> groups.stream().allMatch(group -> agree(group, mask)))
-                .findFirst()
-                .orElseThrow();
+        ListMultimap<String, Row> first = tablesOfTrials.get(0);
+        for (String table : first.keySet()) {
+            List<ListMultimap<String, Row>> alike = new ArrayList<>(tablesOfTrials);
+            alike.removeIf(
+                    tables -> tables.get(table).size() != first.get(table).size());
+            Set<String> names = new LinkedHashSet<>();
+            alike.forEach(tables ->
+                    tables.get(table).forEach(row -> names.addAll(row.cells().keySet())));
+            for (String name : names) {
+                List<Sample> ofColumn = new ArrayList<>();
+                alike.forEach(tables -> ofColumn.add(new Sample(valuesOf(tables.get(table), name))));
+                samples.put(new Column(table, name), new SampleGroup(ofColumn));
+            }
+        }
     }
 
-    private static boolean agree(List<List<String>> group, Mask mask) {
-        return group.stream()
-                        .map(values -> values.stream()
-                                .flatMap(value -> mask.apply(value).stream())
-                                .sorted()
-                                .toList())
-                        .distinct()
-                        .count()
-                == 1;
+    private static List<String> valuesOf(List<Row> rows, String column) {
+        return rows.stream()
+                .flatMap(row -> Stream.ofNullable(row.cells().get(column)))
+                .toList();
+    }
+
+    private static Stream<Sample> samplesOf(List<SampleGroup> groups) {
+        return groups.stream().flatMap(group -> group.samples.stream());
+    }
+
+    private static boolean numbersRows(List<SampleGroup> groups) {
+        return samplesOf(groups).anyMatch(sample -> sample.values.size() >= NUMBERED_ROWS_MIN)
+                && samplesOf(groups)
+                        .allMatch(sample -> Set.copyOf(sample.values).size() == sample.values.size());
+    }
+
+    private static Mask choose(List<SampleGroup> groups) {
+        Set<String> stable = stableWordsOf(groups);
+        boolean hasText =
+                samplesOf(groups).anyMatch(sample -> !sample.values.stream().allMatch(StoredRow.IS_NUMBER));
+        for (Level level : List.of(Level.NONE, Level.VARYING_WORDS, Level.WORDS_WITH_DIGITS, Level.VALUE)) {
+            boolean isPossible = switch (level) {
+                case VARYING_WORDS -> !stable.isEmpty();
+                case WORDS_WITH_DIGITS -> !stable.isEmpty() && hasText;
+                default -> true;
+            };
+            Mask mask = new Mask(level, stable);
+            if (isPossible && groups.stream().allMatch(group -> group.agreesUnder(mask))) {
+                return mask;
+            }
+        }
+        return new Mask(Level.PRESENCE, stable);
+    }
+
+    private static Set<String> stableWordsOf(List<SampleGroup> groups) {
+        Multiset<String> agreeing = HashMultiset.create();
+        for (SampleGroup group : groups) {
+            if (group.samples.size() > 1) {
+                Set<String> inAll = wordsOf(group.samples.get(0).values);
+                group.samples.forEach(sample -> inAll.retainAll(wordsOf(sample.values)));
+                inAll.forEach(word -> agreeing.add(word, group.samples.size()));
+            }
+        }
+        return Set.copyOf(Sets.filter(agreeing.elementSet(), word -> agreeing.count(word) >= STABLE_TRIALS_MIN));
     }
 
     private static Set<String> wordsOf(List<String> values) {
@@ -166,7 +205,7 @@ final class Masks implements Serializable {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static boolean hasDigit(String text) {
+    static boolean hasDigit(String text) {
         return CharMatcher.inRange('0', '9').matchesAnyOf(text);
     }
 
@@ -178,7 +217,7 @@ final class Masks implements Serializable {
             if (old.table().equals(current.table())
                     && pair.get(0).stored().identity.equals(pair.get(1).stored().identity)) {
                 for (String column : old.differences(current)) {
-                    Set<String> values = Set.copyOf(valuesOf(Stream.of(old, current), column));
+                    Set<String> values = Set.copyOf(valuesOf(List.of(old, current), column));
                     if (values.stream().noneMatch(Masks::hasDigit) && !Vocabulary.isBookkeeping(column)) {
                         byColumn.merge(
                                 old.table() + "." + column,
@@ -199,7 +238,7 @@ final class Masks implements Serializable {
     void hideValuesOfRun(Counts learned, Counts ofRun) {
         Function<Counts, SetMultimap<String, String>> byName = rows -> {
             SetMultimap<String, String> values = TreeMultimap.create();
-            rows.map(this::apply)
+            rows.map(this::applyExactly)
                     .rows()
                     .forEach(row ->
                             row.cells().forEach((column, value) -> values.put(row.table() + "." + column, value)));
@@ -214,31 +253,42 @@ final class Masks implements Serializable {
             }
         });
         masked.clear();
+        maskedExactly.clear();
     }
 
+    /** Returns the part of a row in which a difference is a failure. */
     Row apply(Row row) {
+        return masked.computeIfAbsent(row, any -> withoutBookkeeping(applyExactly(row)));
+    }
+
+    /** Returns the part of a row on which equal operations agree. */
+    Row applyExactly(Row row) {
         return !row.isWhole()
                 ? row
-                : masked.computeIfAbsent(row, any -> {
+                : maskedExactly.computeIfAbsent(row, any -> {
                     Map<String, String> cells = new LinkedHashMap<>();
-                    row.cells()
-                            .forEach((column, value) -> maskOf(row.table(), column)
-                                    .apply(value)
-                                    .ifPresent(kept -> cells.put(column, kept)));
+                    row.cells().forEach((name, value) -> {
+                        Mask mask = byColumn.get(row.table() + "." + name);
+                        (mask == null ? Optional.of(value) : mask.apply(value))
+                                .ifPresent(kept -> cells.put(name, kept));
+                    });
                     return Row.whole(row.table(), cells);
                 });
     }
 
-    private Mask maskOf(String table, String column) {
-        return byColumn.computeIfAbsent(
-                table + "." + column,
-                any -> new Mask(Vocabulary.isBookkeeping(column) ? Level.BOOKKEEPING : Level.NONE, Set.of()));
+    Row withoutBookkeeping(Row row) {
+        return row.isWhole() ? row.withCells(name -> !isBookkeeping(new Column(row.table(), name))) : row;
+    }
+
+    /** Returns whether a column's name suggests that it counts or describes attempts, so that most differences in it are only questions. */
+    boolean isBookkeeping(Column column) {
+        return bookkeeping.computeIfAbsent(column, any -> Vocabulary.isBookkeeping(column.name()))
+                && !numbering.contains(column);
     }
 
     boolean isBookkeeping(Row part) {
         return !part.isWhole()
-                && part.cells().keySet().stream()
-                        .anyMatch(column -> maskOf(part.table(), column).level == Level.BOOKKEEPING);
+                && part.cells().keySet().stream().anyMatch(name -> isBookkeeping(new Column(part.table(), name)));
     }
 
     /** Returns the reason for each column that is not compared exactly. */

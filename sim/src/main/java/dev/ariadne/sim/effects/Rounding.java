@@ -30,8 +30,8 @@ final class Rounding implements Serializable {
 
     /** Finds the rounded sums, and gives nearly equal changes of the trials the same value. */
     void learn(List<Trial> trials) {
-        for (List<Trial> group : Trial.byOrder(trials, any -> true)) {
-            List<Counts> totals = group.stream()
+        for (TrialGroup group : Trial.byOrder(trials, any -> true)) {
+            List<Counts> totals = group.trials().stream()
                     .map(trial -> trial.common.filter(Row::isNumber).map(Learned::asTotal))
                     .toList();
             totals.stream().flatMap(Counts::rows).distinct().forEach(number -> {

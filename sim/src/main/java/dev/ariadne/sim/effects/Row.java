@@ -1,6 +1,7 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +30,20 @@ record Row(String table, String sharedRow, Map<String, String> cells) implements
 
     boolean isWhole() {
         return sharedRow.isEmpty();
+    }
+
+    /** Returns whether a value is a single word, as a status is. */
+    static boolean isStatus(String value) {
+        return value.matches("[\\p{L}_-]+");
+    }
+
+    boolean hasStatusIn(String column) {
+        return isStatus(cells.getOrDefault(column, ""));
+    }
+
+    /** Returns this row with only the selected columns. */
+    Row withCells(Predicate<String> columns) {
+        return new Row(table, sharedRow, ImmutableMap.copyOf(Maps.filterKeys(cells, columns::test)));
     }
 
     boolean isNumber() {

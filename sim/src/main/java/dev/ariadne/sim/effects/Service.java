@@ -23,6 +23,18 @@ public interface Service {
     /** Sends a read that does not become part of the operation, and whose response the test does not check. */
     Operation.Attempt read(Operation operation, int step);
 
+    /**
+     * Sends a request slowly, adds it to the prefix if it succeeds, and waits for its background work.
+     *
+     * @param listener is called between the statements of the service, and at the end
+     */
+    void follow(Operation operation, int step, Duration wait, Runnable listener);
+
+    Disturbance disturbance();
+
+    /** Returns whether the trials also wait for changes of shared columns such as a version. The plans of version 0.6.0 have no such waits. */
+    boolean watchesSharedBookkeeping();
+
     void idle(Duration time);
 
     /** Returns the number of events so far, which measures the cost of the run. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
@@ -8,12 +9,16 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.TreeMultimap;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Operation.Outcome;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +33,12 @@ final class Specification {
     final Masks masks;
     private final ListMultimap<List<Integer>, Trial> byOrder;
     private final Map<Trial, Effect> effects = new HashMap<>();
-    private final Map<List<?>, List<Effect>> permitted = new HashMap<>();
+    private final Map<Trial, Counts> exactRows = new HashMap<>();
+    private final Map<Trial, Counts> bookkeeping = new HashMap<>();
+    private final Supplier<KnownStates> states;
+    private final Supplier<Dates> dates;
+    private final Supplier<Numbering> numbering;
+    private final Map<History, List<Effect>> permitted = new HashMap<>();
     private final Map<String, Boolean> errorLogs = new HashMap<>();
     private final Set<String> ownedTables = new TreeSet<>();
     private final Multiset<String> claimedTables = HashMultiset.create();
@@ -36,7 +46,7 @@ final class Specification {
     private final SetMultimap<Integer, String> results = TreeMultimap.create();
 
     /**
-     * The masked result of a serial order.
+     * The masked result of a serial order, without its bookkeeping.
      *
      * @param trial null if the result is extrapolated to more copies of a request than any trial has
      */
@@ -45,6 +55,11 @@ final class Specification {
             return owned.plus(common);
         }
     }
+
+    /** The facts about an operation that decide its permitted orders. */
+    private record History(boolean isRace, List<Integer> prefix, List<Response> tail) {}
+
+    private record Response(int step, Outcome outcome, String result) {}
 
     Specification(Settings settings, Learned learned, Masks masks) {
         this.settings = settings;
@@ -57,6 +72,21 @@ final class Specification {
             trial.operation.attempts().forEach(attempt -> results.put(attempt.step, attempt.result));
         }
         writtenTables.addAll(ownedTables);
+        states = Suppliers.memoize(() -> new KnownStates(learned, masks));
+        dates = Suppliers.memoize(() -> new Dates(learned.trials));
+        numbering = Suppliers.memoize(() -> new Numbering(learned.trials));
+    }
+
+    KnownStates states() {
+        return states.get();
+    }
+
+    Dates dates() {
+        return dates.get();
+    }
+
+    Numbering numbering() {
+        return numbering.get();
     }
 
     Effect effectOf(Trial trial) {
@@ -118,12 +148,81 @@ final class Specification {
         return Counts.of(rows.stream().filter(this::isCompared).map(row -> masks.apply(row.renamed())));
     }
 
+    /** Like {@link #maskOwned}, but keeps the bookkeeping and the logs of errors. */
+    Counts maskExactly(List<Snapshot.Owned> rows) {
+        return Counts.of(rows.stream()
+                .filter(row -> isCompared(row)
+                        || (!row.isClaim()
+                                && isErrorLog(row.stored().table)
+                                && !learned.skipped.containsKey(row.stored().table)))
+                .map(row -> masks.applyExactly(row.renamed())));
+    }
+
+    Counts exactRowsOf(Trial trial) {
+        return exactRows.computeIfAbsent(trial, any -> maskExactly(trial.rows));
+    }
+
+    /** Returns the common data in which a difference is a failure. */
     Counts maskCommon(Counts common) {
-        return common.filter(row -> !learned.skipped.containsKey(row.place())
-                        && !learned.skipped.containsKey(row.table())
-                        && !masks.isBookkeeping(row)
-                        && !isErrorLog(row.table()))
+        return common.filter(row -> !isSkipped(row) && !isBookkeeping(row))
                 .map(row -> learned.summed.contains(row.place()) ? Learned.asTotal(row) : masks.apply(row));
+    }
+
+    /** Returns the part of the common data that {@link #maskCommon} omits because of its names. */
+    Counts bookkeepingIn(Counts common) {
+        List<Map.Entry<Row, BigDecimal>> terms = new ArrayList<>();
+        Counts compared = common.filter(row -> !isSkipped(row) && learned.hasWatchedBookkeeping);
+        compared.map(masks::applyExactly).entries().forEach((row, count) -> {
+            if (isBookkeeping(row)) {
+                terms.add(Map.entry(row, count));
+            } else if (row.isWhole()) {
+                row.withCells(name -> masks.isBookkeeping(new Column(row.table(), name)))
+                        .cells()
+                        .forEach((name, value) -> terms.add(
+                                Map.entry(new Row(row.table(), "rows without an owner", Map.of(name, value)), count)));
+            }
+        });
+        return Counts.sum(terms.stream());
+    }
+
+    Counts bookkeepingOf(Trial trial) {
+        return bookkeeping.computeIfAbsent(trial, any -> bookkeepingIn(trial.common));
+    }
+
+    private boolean isSkipped(Row common) {
+        return learned.skipped.containsKey(common.place()) || learned.skipped.containsKey(common.table());
+    }
+
+    private boolean isBookkeeping(Row common) {
+        return masks.isBookkeeping(common)
+                || learned.sharedBookkeeping.contains(common.place())
+                || isErrorLog(common.table());
+    }
+
+    /** Returns whether any request changes a place of the common data without faults. */
+    boolean isWritten(String place) {
+        return learned.trials.stream()
+                .anyMatch(
+                        trial -> trial.common.rows().anyMatch(row -> row.place().equals(place)));
+    }
+
+    /** Returns whether a request was sent more often than in any trial, although each copy changes the bookkeeping. */
+    boolean hasUnlearnedBookkeeping(Operation operation) {
+        for (int step : operation.stepsOfTail()) {
+            Trial once = firstTrialOf(step, 1);
+            Trial twice = firstTrialOf(step, 2);
+            boolean counts = !exactRowsOf(once).equals(exactRowsOf(twice))
+                    || !bookkeepingOf(once).equals(bookkeepingOf(twice));
+            int copies = operation.copiesOf(step).size();
+            if (counts
+                    && copies > 1
+                    && permittedFor(operation).stream()
+                            .noneMatch(effect -> effect.trial != null
+                                    && Collections.frequency(effect.trial.order, step) >= copies)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the results that a request has had in any order. */
@@ -144,11 +243,11 @@ final class Specification {
 
     /** Returns the results of the orders with every acknowledged request of the operation, and with any of its other requests. */
     List<Effect> permittedFor(Operation operation) {
-        List<?> history = List.of(
+        History history = new History(
                 operation.isRace,
                 Operation.stepsOf(operation.prefix),
                 operation.tail.stream()
-                        .map(each -> List.of(each.step, each.outcome, each.result))
+                        .map(each -> new Response(each.step, each.outcome, each.result))
                         .toList());
         return permitted.computeIfAbsent(
                 history,

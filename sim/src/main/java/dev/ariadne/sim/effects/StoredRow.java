@@ -48,6 +48,9 @@ final class StoredRow implements Serializable {
     /** The columns whose format is unknown. Their values are compared as text, and may contain an amount that has no cell. */
     final Set<String> unreadable = new TreeSet<>();
 
+    /** The original text of each cell that contains a time. */
+    final Map<String, String> times = new LinkedHashMap<>();
+
     /** Stays the same when the row is updated. A row without a primary key is recognized by everything except its amounts. */
     final String identity;
 
@@ -107,6 +110,9 @@ final class StoredRow implements Serializable {
             cells.put(
                     column,
                     value.indexOf('-') < 0 ? value : ISO_TIME.matcher(value).replaceAll(TIME));
+        }
+        if (cells.getOrDefault(column, "").contains(TIME)) {
+            times.put(column, value);
         }
     }
 

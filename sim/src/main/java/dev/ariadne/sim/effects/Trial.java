@@ -62,12 +62,13 @@ final class Trial implements Serializable {
     }
 
     /** Returns the groups of trials that should have equal results. */
-    static List<List<Trial>> byOrder(List<Trial> trials, Predicate<Pace> pace) {
+    static List<TrialGroup> byOrder(List<Trial> trials, Predicate<Pace> pace) {
         return Multimaps.asMap(
                         Multimaps.index(Iterables.filter(trials, trial -> pace.test(trial.pace)), trial -> trial.order))
                 .values()
                 .stream()
                 .filter(group -> group.size() > 1)
+                .map(TrialGroup::new)
                 .toList();
     }
 }

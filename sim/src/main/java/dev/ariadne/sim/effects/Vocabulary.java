@@ -4,7 +4,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import java.util.regex.Pattern;
 
-/** The usual names of the data that depends on faults. A name matches if one of its words does. */
+/**
+ * The usual names of the data that depends on faults. A name matches if one of its words does.
+ *
+ * <p><b>This list is frozen.</b> It exists so that the correct programs that passed with version 0.6.0 still pass. A word can turn a failure into a
+ * question, but no word decides whether data is right. The remedy for a false alarm is {@code ignoring}, and never a further word.
+ */
 enum Vocabulary {
     /** Columns that count or describe attempts. */
     BOOKKEEPING("attempt|retry|retries|tries|error|exception|failure|stacktrace|duration|elapsed|latency|heartbeat"),

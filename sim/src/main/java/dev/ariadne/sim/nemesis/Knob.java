@@ -99,6 +99,11 @@ public enum Knob {
             VARIED_RUNS,
             FALSE,
             "The workload also pauses if a process has far more resources than in the reference run."),
+    WATCHING_SHARED_BOOKKEEPING(
+            "workload.watching-shared-bookkeeping",
+            TRUE,
+            FALSE,
+            "The check of effects also learns how requests change shared columns such as a version or a count of attempts."),
     LEARNING_BEFORE_RACES(
             "workload.learning-before-races",
             TRUE,

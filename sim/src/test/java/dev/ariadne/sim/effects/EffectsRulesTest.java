@@ -94,9 +94,7 @@ class EffectsRulesTest {
                     app.handle(id -> {
                         app.insert("orders", "name", id, "state", app.isHit ? "NEW" : "PAID");
                         add(account, app.isHit ? 100 : 1);
-                        if (app.isHit) {
-                            app.insert("payment", "amount", 1);
-                        }
+                        IntStream.range(0, app.isHit ? 5 : 1).forEach(i -> app.insert("payment", "amount", 1));
                     });
                 }))
                 .containsExactly(
@@ -120,14 +118,15 @@ class EffectsRulesTest {
     @CsvSource({
         "CANCELLED, 500, refund restock, true",
         "STORNIERT, 500, refund restock, true",
+        "ANNULLIERT, 500, refund restock, true",
+        "ANNULLIERT, 500, refund, false",
         "CANCELLED, 202, refund restock, true",
         "CANCELLED, 200, refund restock, false",
         "EXECUTING, 500, refund restock, false",
         "CANCELLED, 500, restock, false",
         "CANCELLED, 500, refund, false"
     })
-    void abandoned_request_is_excused_only_if_it_is_undone(
-            String status, int response, String undone, boolean isRight) {
+    void abandoned_request_passes_only_if_it_is_undone(String status, int response, String undone, boolean isRight) {
         EffectsCheck.Result result = FakeService.check(app -> {
             var stock = app.insert("stock", "balance", 10_000);
             app.compensated.add("STORNIERT");
@@ -135,7 +134,9 @@ class EffectsRulesTest {
                 if (app.has("trip", operation.id)) {
                     return 409;
                 }
-                app.insert("trip", "name", operation.id, "status", app.isHit ? status : "BOOKED");
+                var trip = app.insert("trip", "name", operation.id, "status", "EXECUTING");
+                app.commit();
+                trip.put("status", app.isHit ? status : "BOOKED");
                 app.insert("provider", "path", "/charges", "body", operation.id);
                 add(stock, app.isHit && undone.contains("restock") ? 0 : -1);
                 if (app.isHit && undone.contains("refund")) {
@@ -146,11 +147,12 @@ class EffectsRulesTest {
         });
 
         assertThat(result.differences()).hasSize(isRight ? 0 : 1);
-        if (isRight) {
-            assertThat(result.summary().excuses())
-                    .containsEntry(
-                            "The service abandoned POST /0 and restored its amounts: trip.status is " + status,
-                            List.of("user-10007", "user-10012"));
+        String claim = "The service abandoned POST /0: trip.status is " + status;
+        if (status.equals("STORNIERT")) {
+            assertThat(result.questions()).isEmpty();
+            assertThat(result.summary().excuses()).containsEntry(claim, List.of("user-10007", "user-10012"));
+        } else if (isRight) {
+            assertThat(result.questions()).map(Difference::identity).containsExactly(claim);
         }
     }
 
@@ -427,12 +429,11 @@ class EffectsRulesTest {
         });
 
         assertThat(result.differences()).isEmpty();
-        assertThat(result.summary().notCompared())
-                .containsOnlyKeys("job.worker", "job.site", "job.attempts", "job.note", "job.day");
-        assertThat(result.summary().excuses().keySet())
-                .singleElement()
-                .asString()
-                .contains("error_log");
+        assertThat(result.summary().notCompared()).containsOnlyKeys("job.worker", "job.site", "job.note", "job.day");
+        assertThat(result.questions())
+                .map(Difference::identity)
+                .containsExactly(
+                        "After a fault, job.attempts is 2 instead of 1", "After a fault, error_log has an unusual row");
     }
 
     @Test

@@ -37,6 +37,10 @@ final class FakeService implements Service {
     /** Whether the current request should misbehave. */
     boolean isHit;
 
+    /** The faults that explain the hits. */
+    Disturbance disturbance = Disturbance.FAULTS;
+
+    private Runnable afterCommit = () -> {};
     private final ListMultimap<String, Map<String, Object>> tables = LinkedListMultimap.create();
     private final TreeMap<Long, Runnable> timers = new TreeMap<>();
     private final List<Table> fixedTables = new ArrayList<>();
@@ -197,11 +201,36 @@ final class FakeService implements Service {
     }
 
     @Override
+    public void follow(Operation operation, int step, Duration wait, Runnable listener) {
+        afterCommit = listener;
+        advance(operation, List.of(step));
+        listener.run();
+        idle(wait);
+        afterCommit = () -> {};
+    }
+
+    /** Lets a handler show its rows so far, as a commit does. */
+    void commit() {
+        afterCommit.run();
+    }
+
+    @Override
+    public Disturbance disturbance() {
+        return disturbance;
+    }
+
+    @Override
+    public boolean watchesSharedBookkeeping() {
+        return true;
+    }
+
+    @Override
     public void idle(Duration time) {
         long end = now + time.toNanos();
         while (!timers.isEmpty() && timers.firstKey() <= end) {
             now = timers.firstKey();
             timers.pollFirstEntry().getValue().run();
+            commit();
         }
         now = end;
     }

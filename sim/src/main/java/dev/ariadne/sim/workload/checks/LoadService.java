@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.effects.Disturbance;
 import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Orders;
@@ -11,6 +12,8 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -24,11 +27,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Lets the test's thread send the requests of a load, on that load's machine. */
 final class LoadService implements Service {
+    /** A followed statement waits longer than one interval of {@link Harness#poll}, so that the data before it is seen. */
+    private static final Duration HOLD = Duration.ofMillis(11);
+
+    /** Each followed statement costs one reading of all data. A lower limit misses the late states of a request that a fault can leave. */
+    private static final int FOLLOWED_STATEMENTS_MAX = 100;
+
     private final Load load;
     private final Harness harness;
     private final List<Machine> restartable;
@@ -170,8 +181,63 @@ final class LoadService implements Service {
         }
     }
 
+    @Override
+    public void follow(Operation operation, int step, Duration wait, Runnable listener) {
+        int[] statements = {0};
+        int[] seen = {0};
+        Runnable look = () -> {
+            if (seen[0] < statements[0]) {
+                seen[0] = statements[0];
+                listener.run();
+            }
+        };
+        delayStatements(() -> {
+            statements[0] = Math.min(statements[0] + 1, FOLLOWED_STATEMENTS_MAX);
+            return statements[0] < FOLLOWED_STATEMENTS_MAX ? HOLD.toNanos() : 0;
+        });
+        start(() ->
+                tryOnce(operation, step).ifPresentOrElse(any -> {}, () -> SimThread.simulate(operation::extendPrefix)));
+        awaitTasks(look);
+        // The held statements delay the background work too.
+        long end = load.now() + wait.toNanos();
+        harness.poll(wait.plus(HOLD.multipliedBy(FOLLOWED_STATEMENTS_MAX)), () -> {
+            look.run();
+            return load.now() >= end + (wait.isZero() ? 0 : statements[0] * HOLD.toNanos());
+        });
+        delayStatements(() -> 0);
+        listener.run();
+    }
+
+    /** Delays each statement of all instances by the supplied nanoseconds. */
+    void delayStatements(LongSupplier nanos) {
+        harness.machines().stream()
+                .flatMap(machine -> RunningProcess.of(machine).stream())
+                .filter(RunningProcess::isUnderTest)
+                .forEach(process -> process.delayRequests(nanos));
+    }
+
+    @Override
+    public Disturbance disturbance() {
+        boolean hasClockFault = harness.faults().begun().stream()
+                .anyMatch(each ->
+                        FaultVariants.groupOf(FaultVariants.immediate(each.fault())) == FaultVariants.Group.CLOCK);
+        return hasClockFault || harness.hasUnlistedFaults()
+                ? Disturbance.FAULTS_OF_CLOCKS
+                : harness.isUndisturbed() ? Disturbance.NONE : Disturbance.FAULTS;
+    }
+
+    @Override
+    public boolean watchesSharedBookkeeping() {
+        return harness.chooses(Knob.WATCHING_SHARED_BOOKKEEPING);
+    }
+
     /** Runs each task in a thread of the load's machine, and waits for all of them. */
     void runTogether(Task... tasks) {
+        start(tasks);
+        awaitTasks(() -> {});
+    }
+
+    private void start(Task... tasks) {
         harness.awaitReady();
         running = tasks.length;
         for (int i = 0; i < tasks.length; i++) {
@@ -184,7 +250,14 @@ final class LoadService implements Service {
                 }
             });
         }
-        if (!harness.poll(Recovery.ENDLESS, () -> running == 0 || !load.isOpen())) {
+    }
+
+    private void awaitTasks(Runnable meanwhile) {
+        BooleanSupplier haveEnded = () -> {
+            meanwhile.run();
+            return running == 0 || !load.isOpen();
+        };
+        if (!harness.poll(Recovery.ENDLESS, haveEnded)) {
             harness.alarms()
                     .report(Observation.fatal(
                             GenericCheck.UNFINISHED_OPERATION,

@@ -183,9 +183,6 @@ final class RequestRaces {
     /** Numbers the statements of all instances from 1, and delays each by the function's result. */
     private void delayStatements(IntToLongFunction delay) {
         statements = 0;
-        load.harness().machines().stream()
-                .flatMap(machine -> RunningProcess.of(machine).stream())
-                .filter(RunningProcess::isUnderTest)
-                .forEach(process -> process.delayRequests(() -> delay.applyAsLong(++statements)));
+        service.delayStatements(() -> delay.applyAsLong(++statements));
     }
 }

@@ -1,0 +1,280 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Specification.Effect;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes a request that the service seems to have abandoned and undone. No run without faults shows how a service does that, so this is a
+ * question. It remains a failure if an amount or an external call is not undone.
+ */
+final class AbandonedRequest {
+    private final Specification specification;
+    private final Operation operation;
+    private final List<Snapshot.Owned> rows;
+    private final Counts actual;
+    private final int step;
+
+    /** The rows that the request adds or changes when it succeeds. */
+    private final Counts usual;
+
+    /** Selects the cells that can mark a row as abandoned. */
+    private final BiPredicate<Row, String> isMark;
+
+    /** Examines the last write of an operation for a status that the test or the {@link Vocabulary} names. */
+    static AbandonedRequest withKnownStatus(
+            Specification specification, Operation operation, List<Snapshot.Owned> rows) {
+        return new AbandonedRequest(specification, operation, rows, (row, column) -> {
+            String value = row.wholeValueOf(column);
+            return specification.settings.compensated().contains(value)
+                    || (value.matches("[A-Za-z_-]+") && Vocabulary.COMPENSATED.matches(value));
+        });
+    }
+
+    /** Examines the same write for any value that no run without faults has, in a table that the write usually changes. */
+    AbandonedRequest withAnyNewState() {
+        return new AbandonedRequest(
+                specification,
+                operation,
+                rows,
+                (row, column) -> kindOf(row) == Table.Kind.ROWS
+                        && usual.tables().contains(row.table())
+                        && specification.states().isNew(row, column));
+    }
+
+    private AbandonedRequest(
+            Specification specification,
+            Operation operation,
+            List<Snapshot.Owned> rows,
+            BiPredicate<Row, String> isMark) {
+        this.isMark = isMark;
+        this.specification = specification;
+        this.operation = operation;
+        this.rows = rows;
+        actual = specification.maskOwned(rows);
+        step = Streams.findLast(operation.attempts().stream()
+                        .map(each -> each.step)
+                        .filter(each -> !specification.changeOf(each).isEmpty()))
+                .orElse(0);
+        usual = specification.changeOf(step).filter(Row::isWhole).positive();
+    }
+
+    /** Returns the results on top of which the operation has only the remains of an undone attempt. */
+    List<Effect> bases() {
+        List<Attempt> attempts =
+                operation.attempts().stream().filter(each -> each.step == step).toList();
+        List<Effect> bases = new ArrayList<>();
+        if (!attempts.stream().allMatch(Attempt::isAcknowledged)) {
+            bases.addAll(specification.permittedFor(operation));
+        }
+        // An acknowledged request may still fail only if the service completes it in the background.
+        boolean isDeferred =
+                actual.rows().anyMatch(row -> isMarked(row) && specification.learned.lateTables.contains(row.table()));
+        if (!operation.isRace
+                && (isDeferred
+                        || attempts.stream().allMatch(each -> !each.isAcknowledged() || Additions.isDeferred(each)))) {
+            bases.addAll(specification.effectsOf(Orders.upTo(step)));
+        }
+        return bases.stream().filter(this::isUndoneAfter).toList();
+    }
+
+    private boolean isUndoneAfter(Effect base) {
+        List<Row> extra = actual.minus(base.owned()).copies().toList();
+        List<Row> marked = extra.stream().filter(this::isMarked).toList();
+        List<Row> others = extra.stream()
+                .filter(row -> !marked.contains(row) || isExternal(row))
+                .toList();
+        boolean keepsEarlierRows = base.owned()
+                .minus(actual)
+                .copies()
+                .allMatch(earlier -> !isUsual(earlier)
+                        && marked.stream()
+                                .anyMatch(
+                                        row -> row.table().equals(earlier.table()) && !differsInNumber(row, earlier)));
+        List<Row> internal = others.stream().filter(row -> !isExternal(row)).toList();
+        List<Row> messages = others.stream()
+                .filter(row -> kindOf(row) == Table.Kind.MESSAGES)
+                .toList();
+        List<Row> calls = others.stream()
+                .filter(row -> kindOf(row) == Table.Kind.REQUESTS)
+                .toList();
+        return !marked.isEmpty()
+                && keepsEarlierRows
+                && (messages.isEmpty() || !messages.stream().allMatch(this::isUsual))
+                && Multimaps.asMap(Multimaps.index(calls, Row::table)).values().stream()
+                        .allMatch(this::cancelOut)
+                && cancelOut(internal.stream()
+                        .filter(row -> amountOf(row).isPresent() && !isRecord(row))
+                        .toList())
+                && internal.stream()
+                        .allMatch(row ->
+                                !isUsual(row) || isRecord(row) || amountOf(row).isPresent() || isPartOf(row, marked));
+    }
+
+    /** Returns whether each usual row has its own unusual row that undoes it. Only a cancellation without an amount may lack its counterpart. */
+    private boolean cancelOut(List<Row> some) {
+        List<Optional<BigDecimal>> offsets = new ArrayList<>(some.stream()
+                .filter(row -> !isUsual(row))
+                .map(AbandonedRequest::amountOf)
+                .toList());
+        return some.stream()
+                        .filter(this::isUsual)
+                        .allMatch(
+                                done -> offsets.remove(amountOf(done)) || offsets.remove(Optional.<BigDecimal>empty()))
+                && offsets.stream().allMatch(Optional::isEmpty);
+    }
+
+    private static Optional<BigDecimal> amountOf(Row row) {
+        return Maps.filterKeys(row.cells(), Vocabulary.AMOUNT::matchesColumn).values().stream()
+                .filter(StoredRow.IS_NUMBER)
+                .map(value -> new BigDecimal(value).abs().stripTrailingZeros())
+                .findFirst();
+    }
+
+    private static boolean isRecord(Row row) {
+        return Vocabulary.HISTORY.matches(row.table()) || Vocabulary.OUTBOX.matches(row.table());
+    }
+
+    /** Returns whether a row refers to a marked row, as the items of a cancelled order do. */
+    private boolean isPartOf(Row child, List<Row> marked) {
+        return storedAs(child)
+                .anyMatch(stored -> marked.stream()
+                        .flatMap(this::storedAs)
+                        .anyMatch(parent -> stored.links.containsValue(parent.key)
+                                || (!StoredRow.IS_NUMBER.test(parent.identity)
+                                        && stored.cells.containsValue(parent.identity))));
+    }
+
+    private Stream<StoredRow> storedAs(Row masked) {
+        return rows.stream()
+                .filter(row -> specification.masks.apply(row.renamed()).equals(masked))
+                .map(Snapshot.Owned::stored);
+    }
+
+    /** A status may be a number too, but any other number must be restored. */
+    private boolean differsInNumber(Row marked, Row earlier) {
+        return Sets.difference(marked.differences(earlier), marksOf(marked)).stream()
+                .anyMatch(column -> StoredRow.IS_NUMBER.test(earlier.valueOf(column)));
+    }
+
+    private boolean isUsual(Row row) {
+        return usual.get(row).signum() > 0;
+    }
+
+    private boolean isExternal(Row row) {
+        return kindOf(row) != Table.Kind.ROWS;
+    }
+
+    private Table.Kind kindOf(Row row) {
+        return storedAs(row).findFirst().orElseThrow().kind;
+    }
+
+    private boolean isMarked(Row row) {
+        return !marksOf(row).isEmpty();
+    }
+
+    /** Returns the columns that mark a row as abandoned. A status that the operation has requested is no such mark. */
+    private Set<String> marksOf(Row row) {
+        Set<String> marks = new LinkedHashSet<>();
+        row.cells().forEach((column, value) -> {
+            if (!isRecord(row) && isMark.test(row, column) && !isRequested(row.table(), column, value)) {
+                marks.add(column);
+            }
+        });
+        return marks;
+    }
+
+    private boolean isRequested(String table, String column, String value) {
+        return operation.attempts().stream()
+                .flatMap(each -> specification.changeOf(each.step).positive().rows())
+                .anyMatch(each ->
+                        each.table().equals(table) && value.equals(each.cells().get(column)));
+    }
+
+    /** A cell that marks a row as abandoned. */
+    private record Mark(Column column, String value) {
+        /** A status explains more than a number, and a number more than a time or the text of an error. */
+        int rank() {
+            return Row.isStatus(value) ? 0 : StoredRow.IS_NUMBER.test(value) ? 1 : 2;
+        }
+    }
+
+    private Mark mainMark() {
+        return actual.rows()
+                .flatMap(row ->
+                        marksOf(row).stream().map(name -> new Mark(new Column(row.table(), name), row.valueOf(name))))
+                .min(Comparator.comparingInt(Mark::rank).thenComparing(mark -> mark.column.place()))
+                .orElseThrow();
+    }
+
+    /** Returns whether the test has declared the status, so that no question remains. */
+    boolean isDeclared() {
+        return !hasUnreadableCall()
+                && actual.rows()
+                        .anyMatch(row -> marksOf(row).stream()
+                                .anyMatch(column ->
+                                        specification.settings.compensated().contains(row.wholeValueOf(column))));
+    }
+
+    /** A call or a message that cannot be read may have any amount. */
+    private boolean hasUnreadableCall() {
+        return rows.stream()
+                .map(Snapshot.Owned::stored)
+                .anyMatch(row -> row.kind != Table.Kind.ROWS && !row.unreadable.isEmpty());
+    }
+
+    String describe() {
+        Mark mark = mainMark();
+        return "The service abandoned "
+                + specification.settings.requests().get(step).name() + ": " + mark.column.place() + " is " + mark.value;
+    }
+
+    /** The evidence has the new state and the external calls, so that an accepted question covers no other way to abandon the request. */
+    Question question(Effect base) {
+        Mark mark = mainMark();
+        Evidence evidence =
+                Evidence.of(Evidence.Kind.TABLE, mark.column.table()).and(Evidence.Kind.COLUMN, mark.column.name());
+        if (mark.rank() < 2) {
+            evidence = evidence.and(Evidence.Kind.STATE, mark.value);
+        }
+        List<Evidence> calls = actual.minus(base.owned())
+                .copies()
+                .filter(this::isExternal)
+                .map(this::evidenceOf)
+                .toList();
+        return new Question(
+                operation,
+                step,
+                describe(),
+                new RowDiff(base.owned(), actual),
+                evidence.and(Evidence.ofAll(calls)),
+                (hasUnreadableCall()
+                                ? "A call or a message has an unknown format, so its amount was not compared.\n"
+                                : "")
+                        + "This is harmless if the service has undone the request and its client can find that out, and a bug if work is lost or stuck.\n"
+                        + "If it is harmless, accept the question"
+                        + (mark.rank() < 2 && !hasUnreadableCall()
+                                ? ", or add .compensatingWith(\"" + mark.value + "\")."
+                                : "."));
+    }
+
+    /** Names a message or a call without the values that differ between operations. */
+    private Evidence evidenceOf(Row external) {
+        String path = external.cells().getOrDefault("path", "").replaceAll("\\?.*|[^/]*\\d[^/]*", "");
+        return Evidence.of(
+                Evidence.Kind.REQUEST, external.table() + " " + path + (isUsual(external) ? "" : " (unusual)"));
+    }
+}

@@ -1,0 +1,280 @@
+package dev.ariadne.sim.effects;
+
+import static dev.ariadne.sim.effects.FakeService.add;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.check.Evidence;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which differences of rows are failures, and which are questions. */
+class DoubtfulDataTest {
+    enum Verdict {
+        PASS,
+        QUESTION,
+        FAILURE
+    }
+
+    private static Verdict verdictOf(Disturbance disturbance, Consumer<FakeService> program) {
+        EffectsCheck.Result result = FakeService.check(program.andThen(app -> app.disturbance = disturbance));
+        return !result.differences().isEmpty()
+                ? Verdict.FAILURE
+                : result.questions().isEmpty() ? Verdict.PASS : Verdict.QUESTION;
+    }
+
+    private static List<Evidence> evidenceOf(Consumer<FakeService> program) {
+        EffectsCheck.Result result = FakeService.check(program);
+        assertThat(result.differences()).isEmpty();
+        return result.questions().stream().map(Difference::evidence).toList();
+    }
+
+    /** The first request creates a row with the given value. The second one changes it once, and differently if it is hit. */
+    private static Consumer<FakeService> updating(String column, Object first, Object usual, Object ifHit) {
+        return app -> {
+            Map<String, Map<String, Object>> rows = new HashMap<>();
+            app.handle(id -> rows.computeIfAbsent(id, any -> app.insert("account", "name", id, column, first)));
+            app.handle(id -> {
+                if (rows.get(id).put("done", true) == null) {
+                    rows.get(id).put(column, app.isHit ? ifHit : usual);
+                }
+            });
+        };
+    }
+
+    @Test
+    void question_shows_the_difference_and_its_setting_removes_it() {
+        Consumer<FakeService> program = updating("versuche", 0, 1, 2);
+
+        assertThat(FakeService.check(program).questions())
+                .map(each -> each.data().detail())
+                .containsExactly("""
+                After a fault, account.versuche is 2 instead of 1 (user-10009, and 1 more operation).
+                Responses: POST /1 returned 200.
+                                     closest serial order   this run
+                  account.versuche   1                      2
+                This is harmless if the data only records an attempt or an error, and a bug if a request took effect twice or only in part.
+                If it is harmless, accept the question, or add .ignoring("account.versuche").""");
+        assertThat(evidenceOf(program.andThen(app -> app.ignored.add("account.versuche"))))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "points, 0, 1, 2, FAULTS, QUESTION",
+        "points, 0, 1, 2, NONE, FAILURE",
+        "points, 0, 1, 0, FAULTS, FAILURE",
+        "points, 100, 90, 80, FAULTS, FAILURE",
+        "failed_attempts, 0, 1, 1, FAULTS, PASS",
+        "failed_attempts, 0, 1, 2, NONE, QUESTION",
+        "failed_attempts, 0, 1, 0, NONE, FAILURE",
+        "failed_attempts, 0, 1, 0, FAULTS, FAILURE",
+        "retries, 3, 3, 2, FAULTS, QUESTION",
+        "version, 0, 2, 1, FAULTS, QUESTION",
+        "fehler, , , timeout, FAULTS, QUESTION",
+        "note, , seen, , FAULTS, FAILURE"
+    })
+    void only_an_addition_or_a_known_name_softens_a_wrong_value(
+            String column, String first, String usual, String ifHit, Disturbance disturbance, Verdict verdict) {
+        assertThat(verdictOf(disturbance, updating(column, first, usual, ifHit)))
+                .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failures, 1, PASS",
+        "failures, 2, QUESTION",
+        "failures, 0, FAILURE",
+        "next_val, 2, QUESTION",
+        "next_val, 0, FAILURE",
+        "total, 2, FAILURE"
+    })
+    void shared_number_is_compared_regardless_of_its_name(String column, int ifHit, Verdict verdict) {
+        assertThat(verdictOf(Disturbance.FAULTS, app -> {
+                    var counter = app.insert("counter", column, 0);
+                    app.handle(id -> {
+                        app.insert("login", "name", id);
+                        counter.put(column, (int) counter.get(column) + (app.isHit ? ifHit : 1));
+                    });
+                }))
+                .isEqualTo(verdict);
+    }
+
+    @Test
+    void shared_bookkeeping_that_cannot_be_learned_is_listed() {
+        EffectsCheck.Result result = FakeService.check(app -> {
+            var statistics = app.insert("statistics", "duration", 0);
+            app.handle(id -> {
+                app.insert("login", "name", id);
+                statistics.put("duration", (int) statistics.get("duration") + app.random.nextInt(9));
+            });
+        });
+
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.questions()).isEmpty();
+        assertThat(result.summary().notCompared())
+                .containsOnlyKeys("statistics.duration (shared rows and rows without an owner)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "protokoll, true, QUESTION",
+        "protokoll, false, QUESTION",
+        "charge, true, FAILURE",
+        "provider, true, FAILURE",
+        "provider, false, FAILURE"
+    })
+    void fault_may_add_an_unusual_row_but_no_duplicate_and_no_call(String table, boolean hasOwner, Verdict verdict) {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handle(id -> {
+                            app.insert("charge", "name", id);
+                            if (app.isHit) {
+                                app.insert(table, "name", hasOwner ? id : "timeout");
+                            }
+                        })))
+                .isEqualTo(verdict);
+    }
+
+    @Test
+    void logged_error_does_not_soften_a_half_applied_request() {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handlers.add(operation -> {
+                            if (app.has("member", operation.id)) {
+                                return 409;
+                            }
+                            app.insert("member", "name", operation.id);
+                            app.insert(app.isHit ? "protokoll" : "role", "name", operation.id);
+                            return app.isHit ? 500 : 201;
+                        })))
+                .isEqualTo(Verdict.FAILURE);
+    }
+
+    @Test
+    void addition_does_not_hide_a_wrong_reference() {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handle(id -> {
+                            var payer = app.insert("account", "name", id, "role", "payer");
+                            var payee = app.insert("account", "name", id, "role", "payee");
+                            app.insert(
+                                    "credit",
+                                    "account",
+                                    (app.isHit ? payer : payee).get("id"),
+                                    "versuche",
+                                    app.isHit ? 2 : 1);
+                        })))
+                .isEqualTo(Verdict.FAILURE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LAEUFT, FAILURE", "AUFGEGEBEN, QUESTION"})
+    void background_work_may_end_in_a_new_state_but_not_in_a_passing_one(String status, Verdict verdict) {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handle(id -> {
+                            boolean isHit = app.isHit;
+                            var job = app.insert("job", "name", id, "status", "NEU");
+                            app.after(
+                                    1,
+                                    () -> job.putAll(
+                                            Map.of("status", "LAEUFT", "holder", "worker-" + app.random.nextInt())));
+                            app.after(2, () -> {
+                                job.put("status", isHit ? status : "FERTIG");
+                                job.compute("holder", (name, holder) -> job.containsValue("LAEUFT") ? holder : null);
+                            });
+                        })))
+                .isEqualTo(verdict);
+    }
+
+    private static Consumer<FakeService> abandoning(Object status, boolean restocks, int charges) {
+        return app -> {
+            var stock = app.insert("stock", "balance", 10_000);
+            app.handlers.add(operation -> {
+                if (app.has("rental", operation.id)) {
+                    return 409;
+                }
+                app.insert("rental", "name", operation.id, "status", app.isHit ? status : 1);
+                add(stock, app.isHit && restocks ? 0 : -1);
+                IntStream.range(0, app.isHit ? charges : 1)
+                        .forEach(i -> app.insert("provider", "path", "/charges", "body", operation.id));
+                IntStream.range(0, app.isHit ? charges : 0)
+                        .forEach(i -> app.insert("provider", "path", "/refunds", "body", operation.id));
+                return app.isHit ? 500 : 200;
+            });
+        };
+    }
+
+    @Test
+    void request_with_a_new_numeric_status_must_restore_the_shared_numbers() {
+        assertThat(verdictOf(Disturbance.FAULTS, abandoning(9, true, 1))).isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.FAULTS, abandoning(9, false, 1))).isEqualTo(Verdict.FAILURE);
+        assertThat(verdictOf(Disturbance.NONE, abandoning(9, true, 1))).isEqualTo(Verdict.FAILURE);
+    }
+
+    @Test
+    void identity_has_the_column_the_state_and_the_calls_but_no_count() {
+        assertThat(evidenceOf(updating("versuche", 0, 1, 2)))
+                .isEqualTo(evidenceOf(updating("versuche", 0, 1, 7)))
+                .isNotEqualTo(evidenceOf(updating("points", 0, 1, 2)));
+        assertThat(evidenceOf(abandoning(9, true, 1)))
+                .isEqualTo(evidenceOf(abandoning(9, true, 2)))
+                .isNotEqualTo(evidenceOf(abandoning(8, true, 1)))
+                .isNotEqualTo(evidenceOf(abandoning(9, true, 0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"%d, 1, FAILURE", "INV-2026-%04d, 1, FAILURE", "%d, 10, PASS"})
+    void only_consecutive_numbers_must_stay_unique(String format, int distance, Verdict verdict) {
+        assertThat(verdictOf(Disturbance.FAULTS, numbering(format, distance, last -> last)))
+                .isEqualTo(verdict);
+        assertThat(verdictOf(Disturbance.FAULTS, numbering(format, distance, last -> last + 5)))
+                .isEqualTo(Verdict.PASS);
+    }
+
+    private static Consumer<FakeService> numbering(String format, int distance, IntUnaryOperator ifHit) {
+        return app -> {
+            int[] last = {0};
+            app.handle(id -> {
+                last[0] = app.isHit ? ifHit.applyAsInt(last[0]) : last[0] + distance;
+                app.insert("invoice", "name", id, "number", String.format(format, last[0]));
+            });
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2026-01-01 00:00:07+00, 2026-01-31 00:00:07+00, 2026-03-02 00:00:07+00, FAULTS, FAILURE",
+        "2026-01-01 00:00:07+00, 2026-01-31 00:00:07+00, 2026-03-02 00:00:07+00, FAULTS_OF_CLOCKS, PASS",
+        "2026-01-01T00:00:07Z, 2026-01-02T00:00:07Z, 2026-01-01T23:58:00Z, FAULTS, PASS",
+        "2026-01-01, 2026-01-02, 2026-01-01, FAULTS, FAILURE",
+        "1767225600000, 1767312000000, 1767398400000, FAULTS, FAILURE",
+        "2026-01-01, 2026-01-01, 2026-01-02, FAULTS, QUESTION"
+    })
+    void dates_are_compared_by_whole_days(
+            String first, String usual, String ifHit, Disturbance disturbance, Verdict verdict) {
+        assertThat(verdictOf(disturbance, updating("paid_until", first, usual, ifHit)))
+                .isEqualTo(verdict);
+    }
+
+    @Test
+    void date_that_differs_between_equal_operations_is_not_compared() {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handle(id -> app.insert(
+                                "parcel",
+                                "name",
+                                id,
+                                "due",
+                                LocalDate.of(2026, 1, 1).plusDays(app.random.nextInt(9))))))
+                .isEqualTo(Verdict.PASS);
+    }
+}
