@@ -9,6 +9,7 @@ import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Specification.Effect;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -130,11 +131,20 @@ final class AbandonedRequest {
                 .filter(row -> !isUsual(row))
                 .map(AbandonedRequest::amountOf)
                 .toList());
-        return some.stream()
-                        .filter(this::isUsual)
-                        .allMatch(
-                                done -> offsets.remove(amountOf(done)) || offsets.remove(Optional.<BigDecimal>empty()))
+        List<Optional<BigDecimal>> amounts = some.stream()
+                .filter(this::isUsual)
+                .map(AbandonedRequest::amountOf)
+                .toList();
+        if (sumOf(amounts).compareTo(sumOf(offsets)) == 0) { // a refund may have several parts
+            return Collections.frequency(amounts, Optional.empty()) <= Collections.frequency(offsets, Optional.empty())
+                    && (sumOf(amounts).signum() > 0 || amounts.size() <= offsets.size());
+        }
+        return amounts.stream().allMatch(done -> offsets.remove(done) || offsets.remove(Optional.<BigDecimal>empty()))
                 && offsets.stream().allMatch(Optional::isEmpty);
+    }
+
+    private static BigDecimal sumOf(List<Optional<BigDecimal>> amounts) {
+        return amounts.stream().flatMap(Optional::stream).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     private static Optional<BigDecimal> amountOf(Row row) {

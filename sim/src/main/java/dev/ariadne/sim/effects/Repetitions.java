@@ -16,14 +16,18 @@ final class Repetitions {
     private record Resource(String stub, String path) {}
 
     private static final class History {
-        final Set<Map<String, String>> requests = new HashSet<>();
+        /** The index of the latest copy of each distinct request. */
+        final Map<Map<String, String>, Integer> copies = new HashMap<>();
+
         Map<String, String> newest = Map.of();
-        int lastIndex;
+
+        /** The index of the copy that the last request replaces, if that request has undone a newer one. Otherwise -1. */
+        int revived = -1;
     }
 
     private Repetitions() {}
 
-    /** Removes the repetitions from rows that are in the order of their arrival, and returns them. */
+    /** Keeps only the last copy of each request, and returns the others. The rows must be in the order of their arrival. */
     static List<StoredRow> removeFrom(List<StoredRow> rows) {
         List<StoredRow> all = List.copyOf(rows);
         Map<Resource, History> histories = new HashMap<>();
@@ -33,20 +37,18 @@ final class Repetitions {
             if (row.origin == Table.Origin.STUB) {
                 History history = histories.computeIfAbsent(
                         new Resource(row.table, row.cells.getOrDefault("path", "")), any -> new History());
-                history.lastIndex = i;
-                if (history.requests.add(requestOf(row))
-                        || !row.cells.getOrDefault("method", "").matches("PUT|DELETE")) {
-                    history.newest = requestOf(row);
+                Map<String, String> request = requestOf(row);
+                Integer earlier = history.copies.put(request, i);
+                if (earlier != null && row.cells.getOrDefault("method", "").matches("PUT|DELETE")) {
+                    repeated.add(earlier);
+                    history.revived = request.equals(history.newest) ? -1 : earlier;
                 } else {
-                    repeated.add(i);
+                    history.newest = request;
+                    history.revived = -1;
                 }
             }
         }
-        for (History history : histories.values()) {
-            if (!requestOf(all.get(history.lastIndex)).equals(history.newest)) {
-                repeated.remove(history.lastIndex);
-            }
-        }
+        histories.values().forEach(history -> repeated.remove(history.revived));
         List<StoredRow> removed = new ArrayList<>();
         if (!repeated.isEmpty()) {
             rows.clear();

@@ -18,7 +18,7 @@ final class RowMatcher {
 
     private static final int CANDIDATES_PER_INDEX = 8;
 
-    /** Each index costs a pass over the table. JSON values could otherwise need an index for each row. */
+    /** Each index costs a pass over the table. Without this limit, rows with different JSON members could each create an index. */
     private static final int INDEXES_MAX = 64;
 
     /** The rows without a match so far, by their names and in the order of their insertion. */

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 /** The rows that existed before the load. Each has a name that is the same in every run, even if its key is random. */
 final class SharedRows {
     final List<StoredRow> rows;
+    private final ImmutableMultiset<StoredRow> originals;
     private final Map<List<String>, String> namesByIdentity = new HashMap<>();
 
     /** The names of the links that connect no row with an operation, because all operations may use them. */
@@ -35,6 +37,7 @@ final class SharedRows {
     /** @param learned the named rows of the run that has learned the effects, or none in that run */
     SharedRows(List<StoredRow> rows, Map<String, String> constants, List<Row> learned) {
         this.rows = rows;
+        originals = ImmutableMultiset.copyOf(rows);
         constants.forEach((name, value) -> StoredRow.linksIn(value).forEach(link -> namesByLink.put(link, name)));
         links.addAll(namesByLink.keySet());
         Map<String, RowMatcher> free = new HashMap<>();
@@ -70,6 +73,10 @@ final class SharedRows {
         return List.of(row.table, row.identity);
     }
 
+    boolean isUnchanged(StoredRow row) {
+        return originals.contains(row);
+    }
+
     /** Removes the current versions of the shared rows from a list, and returns them. */
     List<StoredRow> takeFrom(List<StoredRow> all) {
         Multiset<StoredRow> original = HashMultiset.create(rows);
@@ -82,7 +89,7 @@ final class SharedRows {
 
     /** Returns the differences between the current versions of the shared rows and the first ones. */
     Counts changesIn(List<StoredRow> current, Function<StoredRow, Row> rename) {
-        Multiset<StoredRow> before = LinkedHashMultiset.create(rows);
+        Multiset<StoredRow> before = originals;
         Multiset<StoredRow> after = LinkedHashMultiset.create(current);
         Set<List<String>> present = current.stream().map(SharedRows::identityOf).collect(Collectors.toSet());
         Function<Multiset<StoredRow>, Counts> total = some -> Counts.sum(some.stream()

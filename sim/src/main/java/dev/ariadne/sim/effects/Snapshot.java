@@ -65,7 +65,9 @@ final class Snapshot {
                 Repetitions.removeFrom(owned.get(id));
             }
         }
-        for (StoredRow row : shared) {
+        // Most shared rows never change, and an unchanged row is not linked to the rows of an operation.
+        for (StoredRow row :
+                Iterables.filter(shared, each -> !each.operations.isEmpty() || !sharedRows.isUnchanged(each))) {
             only(Stream.concat(row.operations.stream(), linksOf(row).map(link -> ownersOfKeys.getOrDefault(link, ""))))
                     .forEach(id -> claimed.put(id, row));
         }

@@ -153,6 +153,31 @@ class DecodingTest {
                 .isEmpty();
     }
 
+    private static List<String> differencesOfRefunds(int... amounts) {
+        return differences(app -> {
+            List<String> refunded = new ArrayList<>();
+            app.handlers.add(operation -> {
+                if (!app.has("orders", operation.id)) {
+                    app.insert("stub", "path", "/charges", "body", "order=" + operation.id + "&amount=20");
+                    for (int amount : app.isHit ? amounts : new int[0]) {
+                        app.insert("stub", "path", "/refunds", "body", "order=" + operation.id + "&amount=" + amount);
+                        refunded.add(operation.id);
+                    }
+                    app.insert("orders", "name", operation.id, "status", app.isHit ? "REFUNDED" : "PAID");
+                }
+                return app.isHit ? 500 : refunded.contains(operation.id) ? 409 : 200;
+            });
+        });
+    }
+
+    @Test
+    void refunds_in_a_form_must_add_up_to_the_charge() {
+        assertThat(differencesOfRefunds(20)).isEmpty();
+        assertThat(differencesOfRefunds(15, 5)).isEmpty();
+        assertThat(differencesOfRefunds(5)).hasSize(1);
+        assertThat(differencesOfRefunds(20, 20)).hasSize(1);
+    }
+
     @Test
     void floating_point_sums_are_learned_and_a_repeated_addition_is_found() {
         assertFinds("POST /0 left wrong values in till", (app, strikes) -> {

@@ -3,7 +3,9 @@ package dev.ariadne.sim.postgres;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.linux.server.SqlTable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -67,6 +69,9 @@ final class DatabaseReader {
     private List<SqlTable> catalog = List.of();
     private List<Table> tables = List.of();
 
+    /** The rows of the latest read, most of which the next read returns again. */
+    private Map<String, List<@Nullable String>> fieldsByRow = new HashMap<>();
+
     DatabaseReader(Function<String, List<List<@Nullable String>>> session, SqlTable.Reading reading) {
         this.session = session;
         this.reading = reading;
@@ -108,8 +113,13 @@ final class DatabaseReader {
     private List<Table> read() {
         List<List<List<@Nullable String>>> rows = new ArrayList<>();
         catalog.forEach(table -> rows.add(new ArrayList<>()));
+        Map<String, List<@Nullable String>> earlier = fieldsByRow;
+        fieldsByRow = new HashMap<>();
         for (List<@Nullable String> row : query("execute " + STATEMENT)) {
-            rows.get(Integer.parseInt(String.valueOf(row.get(0)))).add(fields(String.valueOf(row.get(1))));
+            String text = String.valueOf(row.get(1));
+            List<@Nullable String> fields = Objects.requireNonNullElseGet(earlier.get(text), () -> fields(text));
+            fieldsByRow.put(text, fields);
+            rows.get(Integer.parseInt(String.valueOf(row.get(0)))).add(fields);
         }
         return IntStream.range(0, catalog.size())
                 .mapToObj(i -> catalog.get(i).withRows(rows.get(i)))
