@@ -1,6 +1,5 @@
 package dev.ariadne.sim.effects;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
@@ -279,8 +278,8 @@ final class Comparison {
         Dates dates = specification.dates();
         List<Dates.Shift> fewest = dates.compare(operation, rows, trials.get(0));
         for (int i = 1; i < trials.size() && !fewest.isEmpty(); i++) {
-            fewest = Comparators.min(
-                    fewest, dates.compare(operation, rows, trials.get(i)), Comparator.comparingInt(List::size));
+            List<Dates.Shift> shifts = dates.compare(operation, rows, trials.get(i));
+            fewest = shifts.size() < fewest.size() ? shifts : fewest;
         }
         for (Dates.Shift shift : fewest) {
             Mismatch mismatch = new Mismatch(operation, shift.asRow(shift.expected()), shift.asRow(shift.actual()));

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.effects;
 
-import com.google.common.collect.Lists;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,13 +25,15 @@ final class ForeignKeys {
                 .forEach(key -> parents.put(new Target(key.table(), key.targets()), new HashMap<>()));
         parents.forEach((target, byValues) -> tables.forEach((name, table) -> {
             if (table.name().equals(target.table)) {
-                table.rows().forEach(row -> byValues.putIfAbsent(valuesOf(target.columns, row), new Parent(name, row)));
+                table.rows().stream()
+                        .filter(row -> row.keySet().containsAll(target.columns))
+                        .forEach(row -> byValues.putIfAbsent(valuesOf(target.columns, row), new Parent(name, row)));
             }
         }));
     }
 
     private static List<String> valuesOf(List<String> columns, Map<String, String> row) {
-        return new ArrayList<>(Lists.transform(columns, row::get));
+        return columns.stream().map(column -> row.getOrDefault(column, "")).toList();
     }
 
     boolean refersTo(Table table) {

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.collect.Comparators;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
@@ -106,7 +105,7 @@ final class ResponseLearner {
         for (List<Trial> group : Multimaps.asMap(Multimaps.index(unchanged, each -> List.of(each.order, rowsOf(each))))
                 .values()) {
             if (read(group.get(0), step) && group.size() > 1) {
-                var unused = read(Iterables.getLast(group), step);
+                var unused = read(group.get(group.size() - 1), step);
             }
         }
         service.idle(learned.commonWait);

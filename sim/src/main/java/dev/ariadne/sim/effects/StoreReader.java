@@ -179,7 +179,8 @@ final class StoreReader {
                         .filter(key -> key.table().equals(table.name()))
                         .flatMap(key -> key.targets().stream())
                         .distinct();
-        return columns.map(parent.row()::get).collect(Collectors.joining(", ", parent.table() + "=", ""));
+        return columns.map(column -> parent.row().getOrDefault(column, "null"))
+                .collect(Collectors.joining(", ", parent.table() + "=", ""));
     }
 
     /** The versions of an entity are different messages, but the attempts to deliver one message are not. */
