@@ -1,5 +1,5 @@
 /**
- * The check of effects: after faults, races and retries, the data must equal the result of some serial order of the same requests without faults.
+ * The check of effects: the rows, the accepted statuses and the final reads must equal those of some serial order without faults.
  *
  * <ol>
  *   <li>{@code Observer} reads the stores. A row is <em>shared</em> if it existed before the load. Any other row is <em>owned</em> by the operation
@@ -9,11 +9,13 @@
  *   <li>{@code Comparison} finds, for each operation of a run, the trials that its responses permit and whose rows it has. An operation ends at its
  *       first failed request or at its race, so few orders suffice, and no later request can erase the evidence.
  *   <li>{@code SharedSums} checks that one such trial for each operation adds up to the changes of the shared rows and to the rows without an owner.
+ *   <li>{@code ClientView} compares the responses and the final reads of each operation with those of the trials that have its rows. {@code
+ *       ResponseLearner} records them after all other learning, so that the timing of older plans does not change.
  * </ol>
  *
  * <p>A second run with the same requests could not replace the trials, because it cannot know whether a failed request took effect. "Exactly once"
  * is not a suitable rule either, because many correct services record each attempt. A run without faults never shows the data that error handlers write, so
- * {@code Vocabulary} recognizes that data by its names, and every use of such a guess is listed as an excuse.
+ * such data raises a {@code Question}. The frozen words of {@code Vocabulary} can only soften a failure.
  */
 @NullMarked
 package dev.ariadne.sim.effects;
