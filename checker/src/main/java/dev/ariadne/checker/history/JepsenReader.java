@@ -68,8 +68,8 @@ public final class JepsenReader {
     /** The arguments that are maps. A write that returns one of them returns data, such as the previous value. */
     private final Set<Object> writtenMaps = new HashSet<>();
 
-    /** The first warning about the outcome of an operation, or null if there is none. */
-    private @Nullable String warning;
+    /** The first warning for each outcome. A harmless warning thus cannot replace one about an indeterminate operation. */
+    private final Map<Outcome, String> warnings = new LinkedHashMap<>();
 
     private long lastIndex = -1;
     private boolean anyInvoked;
@@ -153,7 +153,7 @@ public final class JepsenReader {
         event.keepOthers();
         boolean more = source.read(event);
         if (more && OperationRecords.isOne(event)) {
-            OperationRecords.Events events = OperationRecords.of(source, event.detached(), this::warn);
+            OperationRecords.Events events = OperationRecords.of(source, event.detached(), warnings::putIfAbsent);
             source = events.usual();
             strict = events.strict();
             more = source.read(event);
@@ -182,14 +182,12 @@ public final class JepsenReader {
         }
         History history = recorder.history();
         List<String> remarks = new ArrayList<>(clock.remarks());
-        if (warning != null) {
-            remarks.add(warning);
-        }
+        remarks.addAll(warnings.values());
         return new Recording(late ? KeyedValues.apart(history) : history, remarks);
     }
 
-    private void warn(String text) {
-        warning = warning == null ? text : warning;
+    private void warnAboutSuccess(String text) {
+        warnings.putIfAbsent(Outcome.OK, text);
     }
 
     private void event() {
@@ -333,7 +331,8 @@ public final class JepsenReader {
         if (!(event.type instanceof Keyword) && response.deniesEffect()) {
             throw error(cause + "; " + remedy + ", or remove the member");
         }
-        warn("warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy);
+        warnAboutSuccess(
+                "warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy);
     }
 
     /**
@@ -350,7 +349,7 @@ public final class JepsenReader {
         if (answer instanceof Map && UnknownMembers.statesMismatch(doubt) && !(event.type instanceof Keyword)) {
             throw error(cause + "; " + remedy);
         }
-        warn("warning: " + error(cause).getMessage() + "; all such events count as swaps, so " + remedy);
+        warnAboutSuccess("warning: " + error(cause).getMessage() + "; all such events count as swaps, so " + remedy);
     }
 
     private boolean hasOutcomeField() {

@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ final class OperationRecords {
             List.of("value", "val", "v", "output", "result", "answer", "returned");
 
     private final EventSource source;
-    private final Consumer<String> warnings;
+    private final BiConsumer<Outcome, String> warnings;
 
     /**
      * For each client, the last return time in each of its lanes. A lane is a sequence of operations that do not
@@ -73,7 +74,7 @@ final class OperationRecords {
     /** The {@link Timestamps#commonScale} of the file. */
     private double timeScale = 1;
 
-    private OperationRecords(EventSource source, Consumer<String> warnings) {
+    private OperationRecords(EventSource source, BiConsumer<Outcome, String> warnings) {
         this.source = source;
         this.warnings = warnings;
     }
@@ -84,7 +85,7 @@ final class OperationRecords {
     }
 
     /** Converts all records of {@code source}, from which {@code first} has already been read. */
-    static Events of(EventSource source, RawEvent first, Consumer<String> warnings) {
+    static Events of(EventSource source, RawEvent first, BiConsumer<Outcome, String> warnings) {
         List<RawEvent> records = new ArrayList<>();
         RawEvent record = first;
         do {
@@ -115,6 +116,7 @@ final class OperationRecords {
             responses = responses(records, facts.withHarmless(harmless));
         }
         UnknownMembers.mark(responses);
+        EmptyErrors.mark(returned(records, responses));
         responses.forEach(response -> facts.signals()
                 .computeIfAbsent(response.function(), any -> EnumSet.noneOf(OutcomeSignal.class))
                 .addAll(response.signals()));
@@ -133,7 +135,7 @@ final class OperationRecords {
             RecordedResponse response = responses.get(i);
             String warning = response.warning(outcomes.get(i));
             if (warning != null) {
-                warnings.accept(warning);
+                warnings.accept(outcomes.get(i), warning);
             }
             if (outcomes.get(i) == Outcome.UNKNOWN
                     && response.mayHaveSucceeded(namesOfSuccess.get(response.function()))
@@ -143,6 +145,13 @@ final class OperationRecords {
             }
         }
         return new Events(usual, doubt == null ? null : new StrictEvents(events(records, responses, outcomes), doubt));
+    }
+
+    private List<RecordedResponse> returned(List<RawEvent> records, List<RecordedResponse> responses) {
+        return IntStream.range(0, records.size())
+                .filter(i -> end(records.get(i), responses.get(i)) != null)
+                .mapToObj(responses::get)
+                .toList();
     }
 
     private EventSource events(List<RawEvent> records, List<RecordedResponse> responses, List<Outcome> outcomes) {

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -301,7 +300,7 @@ final class RecordedResponse {
         if (!UPDATES.contains(function) || file.written.contains(value) || VALUE.contains(output.name())) {
             return NONE;
         }
-        boolean isFalseWrite = Boolean.FALSE.equals(value) && (function.equals("put") || function.equals("write"));
+        boolean isFalseWrite = Boolean.FALSE.equals(value) && isWrite();
         return signal != UNCLEAR || isFalseWrite || OutcomeSignal.isTrouble(value) ? signal : NONE;
     }
 
@@ -495,7 +494,8 @@ final class RecordedResponse {
 
     /**
      * Returns whether an operation that counts as indeterminate has plausibly succeeded. A program that writes a known
-     * value for a success uses other values of that member for failures, unless they state a negative result.
+     * value for a success uses other values of that member for failures. A record that may state either an error or a
+     * negative result remains indeterminate, because a correct system produces it after any error.
      *
      * @param namesOfSuccess the members with which other operations of this function state their success
      */
@@ -503,12 +503,27 @@ final class RecordedResponse {
         if (doubt == null) {
             return false;
         }
-        // A write has no negative result, so a flag that varies in writes states errors.
-        boolean flagStatesErrors =
-                Stream.of("put", "write").anyMatch(write -> occurs(write, NOT_OK) && occurs(write, SUCCESS));
-        boolean mayBeNegative = has(MISSING_SOMETHING)
-                || (has(NOT_OK) && !has(SUCCESS) && !flagStatesErrors && (isCas() || observesKey()));
-        return mayBeNegative || returnsWrittenValue() || !namesOfSuccess.contains(doubt.member.name);
+        boolean mayBeNegative = has(MISSING_SOMETHING) || (hasFalseFlag() && (isCas() || observesKey()));
+        return returnsWrittenValue() || !(mayBeNegative || namesOfSuccess.contains(doubt.member.name));
+    }
+
+    /** Returns whether a flag such as {@code ok} is false, and no other member states a success. */
+    boolean hasFalseFlag() {
+        return has(NOT_OK) && !has(SUCCESS);
+    }
+
+    /** Returns the standard member for errors if it is null or a blank text. */
+    Optional<Member> emptyError() {
+        return membersWith(NO_ERROR).stream()
+                .filter(member -> !member.nested && ERRORS.contains(member.name))
+                .filter(member -> member.value == null || (member.value instanceof String text && text.isBlank()))
+                .findFirst();
+    }
+
+    /** Returns whether the record has no error, not even an empty text, and states no failure in another member. */
+    boolean lacksError() {
+        return first(INDETERMINATE, FAILURE, ERROR, NOT_OK) == null
+                && ERRORS.stream().allMatch(name -> record.others.get(name) == null);
     }
 
     /** Programs write "failed" next to any exception that they catch, so that word then proves nothing. */
@@ -652,6 +667,10 @@ final class RecordedResponse {
 
     private boolean isRead() {
         return OperationRecords.READS.contains(function);
+    }
+
+    boolean isWrite() {
+        return function.equals("put") || function.equals("write");
     }
 
     boolean isCas() {

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,7 @@ class CheckAmbiguityTest extends CheckFixture {
     @CsvSource(delimiter = '|', textBlock = """
         "attempt":1     | "status":"fine"      | 2 | register
         "attempt":1     | "ok":true,"error":{} | 2 | register
+        "attempt":1     | "error":""           | 2 | register
         "status":"fine" | "status":"fine"      | 1 | register
         "status":"fine" | "status":"fine"      | 1 | register --level sequential
         """)
@@ -40,17 +42,53 @@ class CheckAmbiguityTest extends CheckFixture {
                 .contains("the verdict depends on");
     }
 
+    /** Each second record is from a correct system, and would be a violation as a negative result or as a success. */
     @ParameterizedTest
-    @CsvSource({"true, 1, 2", "true, 3, 0", "false, 1, 0"})
-    void false_flag_of_a_cas_may_be_its_result_unless_writes_also_have_it(boolean isOk, int expected, int exitCode)
+    @CsvSource(delimiter = '|', textBlock = """
+        "ok":true    | "op":"cas","value":[1,2],"ok":false
+        "ok":true    | "op":"cas","value":[1,2],"ok":false,"output":false
+        "attempt":1  | "op":"read","error":"bucket not found"
+        "error":null | "op":"write","value":2,"error":""
+        """)
+    void record_of_an_error_is_indeterminate_with_a_warning(String ofSuccess, String second) throws IOException {
+        String history = """
+                {"op":"write","value":1,"call":1,"return":2,%1$s}
+                {"call":3,"return":4,%2$s}
+                {"op":"read","value":1,"call":5,"return":6,%1$s}
+                """.formatted(ofSuccess, second);
+        assertThat(check(history, "--model cas-register --nil-read absent")).isZero();
+        assertThat(out.toString()).containsPattern("warning: .*history.edn:2:1: .* counts as indeterminate");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void false_flag_without_an_error_is_a_false_comparison_unless_a_write_has_it(boolean isOk, int exitCode)
             throws IOException {
         String history = """
-                {"op":"write","value":0,"call":1,"return":2,"ok":%s}
-                {"op":"write","value":1,"call":3,"return":4,"ok":true}
-                {"op":"cas","value":[%s,2],"call":5,"return":6,"ok":false}
+                {"op":"write","value":1,"call":1,"return":2,"ok":%s,"error":null}
+                {"op":"write","value":1,"call":3,"return":4,"ok":true,"error":null}
+                {"op":"cas","value":[1,2],"call":5,"return":6,"ok":false,"error":null}
                 """;
-        assertThat(check(history.formatted(isOk, expected), "--model cas-register"))
-                .isEqualTo(exitCode);
+        assertThat(check(history.formatted(isOk), "--model cas-register")).isEqualTo(exitCode);
+    }
+
+    @Test
+    void empty_error_is_a_success_if_a_successful_read_has_it() throws IOException {
+        String first = "{\"op\":\"write\",\"value\":0,\"call\":0,\"return\":1}\n";
+        assertThat(check(first + history("\"error\":\"\"", "\"error\":\"\"", 1), "--model register"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void earlier_warning_does_not_hide_an_operation_that_counts_as_indeterminate() throws IOException {
+        String history = """
+                {"op":"write","value":0,"call":1,"return":2,"level":"ERROR"}
+                {"op":"write","value":1,"call":3,"return":4,"status":"ok"}
+                {"op":"write","value":2,"call":5,"return":6,"status":"replicated"}
+                {"op":"read","value":1,"call":7,"return":8}
+                """;
+        assertThat(check(history, "--model register")).isZero();
+        assertThat(out.toString()).contains("history.edn:1:1: ", "history.edn:3:1: ");
     }
 
     @ParameterizedTest
