@@ -4,8 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.collect.ImmutableListMultimap;
-import com.google.common.collect.Multimaps;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.effects.Table;
@@ -34,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +60,11 @@ public final class HttpStub {
      */
     public record Request(String method, String path, Map<String, String> headers, String body) {}
 
-    private record Response(int status, String body, ImmutableListMultimap<String, String> headers, boolean hasEffect) {
+    private record Header(String name, String value) {}
+
+    private record Response(int status, String body, List<Header> headers, boolean hasEffect) {
         static Response of(int status, String body) {
-            return new Response(status, body, ImmutableListMultimap.of(), true);
+            return new Response(status, body, List.of(), true);
         }
     }
 
@@ -105,7 +106,7 @@ public final class HttpStub {
             row.put("body", decodes ? effect.request.body : effect.rawBody);
             row.put("response", effect.response.body);
             // The service may store an ID that it has found only in a header.
-            effect.response.headers.forEach((header, value) -> row.put("response_headers/" + header, value));
+            effect.response.headers.forEach(header -> row.put("response_headers/" + header.name, header.value));
             rows.add(row);
         }
         return Table.ofRequests(name, rows).withOrigin(Table.Origin.STUB);
@@ -148,10 +149,8 @@ public final class HttpStub {
         return changeLastResponse(last -> new Response(
                 last.status,
                 last.body,
-                ImmutableListMultimap.<String, String>builder()
-                        .putAll(last.headers)
-                        .put(name, value)
-                        .build(),
+                Stream.concat(last.headers.stream(), Stream.of(new Header(name, value)))
+                        .toList(),
                 last.hasEffect));
     }
 
@@ -230,8 +229,8 @@ public final class HttpStub {
                             response.body.matches("(?s)\\s*(\\{|\\[).*")
                                     ? "application/json"
                                     : "text/plain; charset=utf-8");
-            response.headers.keySet().forEach(exchange.getResponseHeaders()::remove);
-            response.headers.forEach(exchange.getResponseHeaders()::add);
+            response.headers.forEach(header -> exchange.getResponseHeaders().remove(header.name));
+            response.headers.forEach(header -> exchange.getResponseHeaders().add(header.name, header.value));
             exchange.sendResponseHeaders(response.status, hasBody ? body.length : -1);
             if (hasBody) {
                 exchange.getResponseBody().write(body);
@@ -294,8 +293,9 @@ public final class HttpStub {
                 return new Response(
                         declared.status,
                         declared.body.replace("{uuid}", uuid.toString()),
-                        ImmutableListMultimap.copyOf(Multimaps.transformValues(
-                                declared.headers, value -> value.replace("{uuid}", uuid.toString()))),
+                        declared.headers.stream()
+                                .map(header -> new Header(header.name, header.value.replace("{uuid}", uuid.toString())))
+                                .toList(),
                         declared.hasEffect);
             }
         }

@@ -43,7 +43,7 @@ public final class CheckedLoad {
     private final Load load;
     private final LoadService service;
     private final EffectsCheck check;
-    private final Throwable declaration;
+    private final EffectSettings effects;
     private final Map<String, Operation> operations = new LinkedHashMap<>();
     private final Draws draws;
     private final boolean comparesClientView;
@@ -51,11 +51,11 @@ public final class CheckedLoad {
     /** Whether a check has found wrong data, which any later check would only find again. */
     private boolean hasWrongData;
 
-    private CheckedLoad(Load load, LoadService service, EffectsCheck check, Throwable declaration) {
+    private CheckedLoad(Load load, LoadService service, EffectsCheck check, EffectSettings effects) {
         this.load = load;
         this.service = service;
         this.check = check;
-        this.declaration = declaration;
+        this.effects = effects;
         service.countAssertionsOf(operation -> !excusesAssertionOf(operation));
         draws = load.harness().world().draws("workload.effects");
         comparesClientView = load.harness().chooses(Knob.CLIENT_VIEW);
@@ -102,7 +102,7 @@ public final class CheckedLoad {
             EffectsCheck check = learnsEffects(load.harness())
                     ? learnForRaces(load.harness(), settings, service, ofLearningRun)
                     : new EffectsCheck(settings, service, checking.learned().apply(load.name()));
-            return Optional.of(new CheckedLoad(load, service, check, effects.declaration()));
+            return Optional.of(new CheckedLoad(load, service, check, effects));
         }
         return Optional.empty();
     }
@@ -236,10 +236,12 @@ public final class CheckedLoad {
 
     private void reportGaps() {
         List<String> gaps = new ArrayList<>(check.gaps());
+        // Ariadne cannot know which server a store of the test reads.
+        String reason = effects.stores().isEmpty()
+                ? ". The service uses that server, but the check of effects reads it only if you add its data with observing"
+                : ", except for the tables that the test adds with observing";
         for (Machine server : load.harness().unobservedServersOf(load.machine())) {
-            gaps.add(
-                    "any data on " + server.name()
-                            + ". The service uses that server, but the check of effects reads it only if you add its data with observing");
+            gaps.add("any data on " + server.name() + reason);
         }
         gaps.forEach(gap -> Services.tolerate(load.machine(), new Tolerated(Tolerated.Kind.UNOBSERVED_DATA, gap, gap)));
     }
@@ -254,7 +256,7 @@ public final class CheckedLoad {
     }
 
     private StackTraceElement[] stackOf(int step) {
-        return Frames.firstOfUser(service.sender().declarationOf(step).orElse(declaration)).stream()
+        return Frames.firstOfUser(service.sender().declarationOf(step).orElse(effects.declaration())).stream()
                 .toArray(StackTraceElement[]::new);
     }
 }
