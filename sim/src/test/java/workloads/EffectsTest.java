@@ -2,13 +2,17 @@ package workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.workload.Workload;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +26,8 @@ import searching.Launches;
 class EffectsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String IS_FIXED = "effects.fixed";
+    private static final String FAILS_ON_QUESTIONS = "effects.failsOnQuestions";
+    private static final String HAS_BUG = "effects.hasBug";
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
@@ -56,6 +62,31 @@ class EffectsTest {
             run(sim, this::scheduleWithLock);
         }
 
+        /** Two racing copies both raise the version. With the bug, a copy can also lose the job. */
+        @SimTest(seeds = 1, strict = true)
+        void versioned(Sim sim) {
+            Map<String, Integer> versions = new ConcurrentSkipListMap<>();
+            if (Boolean.getBoolean(FAILS_ON_QUESTIONS)) {
+                sim.failOn(GenericCheck.DOUBTFUL_DATA);
+            }
+            boolean hasBug = Boolean.getBoolean(HAS_BUG);
+            Workload.Operation operation = id -> {
+                if (!versions.containsKey(id)) {
+                    Thread.sleep(1);
+                    if (versions.merge(id, 1, Integer::sum) > 1 && hasBug && id.endsWith("0")) {
+                        versions.remove(id);
+                    }
+                }
+            };
+            DataStore store = () -> List.of(Table.of(
+                    "job",
+                    versions.entrySet().stream()
+                            .map(each -> Map.of("name", each.getKey(), "version", each.getValue()))
+                            .toList()));
+            sim.workload("app", operation).threads(1).checkingEffects().observing(store);
+            sim.run();
+        }
+
         @SimTest(seeds = 1)
         void idle(Sim sim) {
             run(sim, id -> {});
@@ -83,6 +114,27 @@ class EffectsTest {
         assertThat(SAMPLES.failures("unlocked", "shrink=0", "top=" + top, "accept=true"))
                 .isEmpty();
         assertThat(SAMPLES.failures("unlocked", "shrink=0", "top=" + top)).isEmpty();
+    }
+
+    @Test
+    void question_fails_only_on_request_and_hides_no_failure_once_accepted(@TempDir Path top) throws IOException {
+        assertThat(SAMPLES.failures("versioned", "top=" + top)).isEmpty();
+        assertThat(SAMPLES.summary("versioned"))
+                .contains("DOUBTFUL_DATA: After a race, job.version is 2 instead of 1", "This is harmless if");
+
+        System.setProperty(FAILS_ON_QUESTIONS, "true");
+        try {
+            assertThat(SAMPLES.report("versioned", "shrink=0", "top=" + top)).contains("Doubtful data");
+            assertThat(SAMPLES.failures("versioned", "top=" + top, "accept=true"))
+                    .isEmpty();
+            assertThat(SAMPLES.failures("versioned", "top=" + top)).isEmpty();
+
+            System.setProperty(HAS_BUG, "true");
+            assertThat(SAMPLES.report("versioned", "shrink=0", "top=" + top)).contains("left too few rows in job");
+        } finally {
+            System.clearProperty(FAILS_ON_QUESTIONS);
+            System.clearProperty(HAS_BUG);
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -260,17 +261,17 @@ final class AbandonedRequest {
         if (mark.rank() < 2) {
             evidence = evidence.and(Evidence.Kind.STATE, mark.value);
         }
-        List<Evidence> calls = actual.minus(base.owned())
-                .copies()
-                .filter(this::isExternal)
-                .map(this::evidenceOf)
-                .toList();
+        Set<String> calls = new TreeSet<>();
+        actual.minus(base.owned()).copies().filter(this::isExternal).forEach(row -> calls.add(nameOfCall(row)));
+        for (String call : calls) {
+            evidence = evidence.and(Evidence.Kind.REQUEST, call);
+        }
         return new Question(
                 operation,
                 step,
-                describe(),
+                describe() + (calls.isEmpty() ? "" : ", and it has sent " + String.join(" and ", calls)),
                 new RowDiff(base.owned(), actual),
-                evidence.and(Evidence.ofAll(calls)),
+                evidence,
                 (hasUnreadableCall()
                                 ? "A call or a message has an unknown format, so its amount was not compared.\n"
                                 : "")
@@ -281,10 +282,11 @@ final class AbandonedRequest {
                                 : "."));
     }
 
-    /** Names a message or a call without the values that differ between operations. */
-    private Evidence evidenceOf(Row external) {
+    /** Names a message or a call without the values that differ between operations. The text is part of an ID, so it must not change. */
+    private String nameOfCall(Row external) {
         String path = external.cells().getOrDefault("path", "").replaceAll("\\?.*|[^/]*\\d[^/]*", "");
-        return Evidence.of(
-                Evidence.Kind.REQUEST, external.table() + " " + path + (isUsual(external) ? "" : " (unusual)"));
+        return (isUsual(external) ? "its usual " : "an unusual ")
+                + (path.isEmpty() ? "message to " : path + " to ")
+                + external.table();
     }
 }

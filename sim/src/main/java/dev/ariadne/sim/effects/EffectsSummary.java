@@ -4,7 +4,6 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.effects.Operation.Attempt;
-import dev.ariadne.sim.effects.Specification.Effect;
 import dev.ariadne.sim.observe.RowChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,11 +120,18 @@ public record EffectsSummary(
     }
 
     private static Changes changes(Specification specification, int step, int copies) {
-        Effect before = specification.after(step, copies - 1);
-        Effect after = specification.after(step, copies);
-        Counts common = after.common().minus(before.common());
+        Trial before = specification.firstTrialOf(step, copies - 1);
+        Trial after = specification.firstTrialOf(step, copies);
+        Counts common = specification
+                .effectOf(after)
+                .common()
+                .minus(specification.effectOf(before).common())
+                .plus(specification
+                        .bookkeepingOf(after)
+                        .minus(specification.bookkeepingOf(before))
+                        .filter(Row::isNumber));
         return new Changes(
-                new RowDiff(before.owned(), after.owned()).changes(),
+                new RowDiff(specification.exactRowsOf(before), specification.exactRowsOf(after)).changes(),
                 new RowDiff(Counts.NONE, common.filter(Row::isWhole)).changes(),
                 new RowDiff(Counts.NONE, common.filter(row -> !row.isWhole())).changes());
     }

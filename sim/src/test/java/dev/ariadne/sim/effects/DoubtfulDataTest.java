@@ -4,6 +4,7 @@ import static dev.ariadne.sim.effects.FakeService.add;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.observe.RowChange;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -105,6 +106,16 @@ class DoubtfulDataTest {
                     });
                 }))
                 .isEqualTo(verdict);
+    }
+
+    @Test
+    void summary_shows_the_changes_of_bookkeeping() {
+        EffectsSummary summary =
+                FakeService.check(updating("failed_attempts", 0, 1, 1)).summary();
+
+        assertThat(summary.requests().get(1).changes().owned())
+                .map(RowChange::label)
+                .contains("account.failed_attempts");
     }
 
     @Test

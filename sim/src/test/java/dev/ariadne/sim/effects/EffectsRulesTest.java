@@ -152,7 +152,10 @@ class EffectsRulesTest {
             assertThat(result.questions()).isEmpty();
             assertThat(result.summary().excuses()).containsEntry(claim, List.of("user-10007", "user-10012"));
         } else if (isRight) {
-            assertThat(result.questions()).map(Difference::identity).containsExactly(claim);
+            assertThat(result.questions())
+                    .map(Difference::identity)
+                    .containsExactly(claim
+                            + ", and it has sent an unusual /refunds to provider and its usual /charges to provider");
         }
     }
 
