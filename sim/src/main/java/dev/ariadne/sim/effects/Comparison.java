@@ -36,7 +36,7 @@ final class Comparison {
     private final SharedSums sumsOfBookkeeping;
     private final Disturbance disturbance;
     private final Map<Numbering.Entry, Operation> numbered = new HashMap<>();
-    private final List<Mismatch> duplicateNumbers = new ArrayList<>();
+    private final ListMultimap<Column, Mismatch> duplicateNumbers = LinkedListMultimap.create();
     private boolean hasAbandonedRequest;
     final Snapshot snapshot;
     final List<Mismatch> mismatches = new ArrayList<>();
@@ -56,7 +56,7 @@ final class Comparison {
 
     final Counts excess;
 
-    /** The same two for the bookkeeping in that data. */
+    /** The bookkeeping in the common data, and the part of it that no operation explains. */
     final Counts bookkeeping;
 
     final Counts excessOfBookkeeping;
@@ -85,7 +85,6 @@ final class Comparison {
         sums = new SharedSums(common);
         sums.addAnythingBetween(specification.learned.rounding.boundsAfter(operations.size()));
         sums.addAnythingBetween(List.of(Counts.NONE, specification.maskCommon(snapshot.repetitions())));
-
         sumsOfBookkeeping = new SharedSums(bookkeeping);
         sumsOfBookkeeping.addAnythingBetween(specification.learned.rounding.boundsAfter(operations.size()));
         operations.forEach(this::compare);
@@ -281,6 +280,10 @@ final class Comparison {
             List<Dates.Shift> shifts = dates.compare(operation, rows, trials.get(i));
             fewest = shifts.size() < fewest.size() ? shifts : fewest;
         }
+        if (fewest.isEmpty()
+                || !specification.stepsWithUnlearnedCopies(operation).isEmpty()) {
+            return; // each further copy may have moved the date
+        }
         for (Dates.Shift shift : fewest) {
             Mismatch mismatch = new Mismatch(operation, shift.asRow(shift.expected()), shift.asRow(shift.actual()));
             if ((operation.isRace || dates.isMovedByRequests(shift.column()))
@@ -299,26 +302,28 @@ final class Comparison {
                 if (!first.equals(operation)) {
                     Column column = entry.column();
                     String value = row.renamed().valueOf(column.name());
-                    duplicateNumbers.add(new Mismatch(
-                            operation, column.asRow("a unique number"), column.asRow(value + ", like " + first.id)));
+                    duplicateNumbers.put(
+                            column,
+                            new Mismatch(
+                                    operation,
+                                    column.asRow("a unique number"),
+                                    column.asRow(value + ", like " + first.id)));
                 }
             }
         }
     }
 
-    /** A number can also be a running total, which returns to an earlier value when a request is undone. */
+    /** A number can also name a batch of background work, or be a running total that returns to an earlier value when a request is undone. */
     private void reportDuplicateNumbers() {
-        for (Mismatch duplicate : duplicateNumbers) {
+        duplicateNumbers.forEach((column, duplicate) -> {
             if (hasAbandonedRequest
-                    || !duplicate
-                            .actual
-                            .map(specification.masks::withoutBookkeeping)
-                            .equals(duplicate.actual)) {
-                ask(duplicate);
+                    || specification.learned.lateTables.contains(column.table())
+                    || specification.masks.isBookkeeping(column)) {
+                questions.add(Question.aboutDuplicate(specification, column, duplicate));
             } else {
                 fail(duplicate);
             }
-        }
+        });
     }
 
     /** Raises the questions about the common data, and returns its wrong part. A fault may add to the data that no request changes. */

@@ -50,10 +50,27 @@ record Question(@Nullable Operation operation, int step, String claim, RowDiff d
                     diff,
                     evidence,
                     "This is harmless if the data only records an attempt or an error, and a bug if a request took effect twice or only in part.\n"
-                            + "If it is harmless, accept the question, or add " + Learned.settingFor(Set.of(place))
-                            + "."));
+                            + remedyFor(Set.of(place))));
         }
         return questions;
+    }
+
+    static Question aboutDuplicate(Specification specification, Column column, Comparison.Mismatch duplicate) {
+        Set<String> place = Set.of(column.place());
+        return new Question(
+                duplicate.operation(),
+                specification.firstWriterOf(place),
+                "Two operations have the same " + column.place() + ", which is consecutive without faults",
+                new RowDiff(duplicate.expected(), duplicate.actual()),
+                Evidence.of(Evidence.Kind.TABLE, column.table())
+                        .and(Evidence.Kind.COLUMN, column.name())
+                        .and(Evidence.Kind.STATE, "duplicate"),
+                "This is harmless if the number names a batch or is a running total, and a bug if it must be unique.\n"
+                        + remedyFor(place));
+    }
+
+    private static String remedyFor(Set<String> places) {
+        return "If it is harmless, accept the question, or add " + Learned.settingFor(places) + ".";
     }
 
     /** Returns the statuses of a changed cell or an added row that replace a usual value. The text of an error replaces none. */

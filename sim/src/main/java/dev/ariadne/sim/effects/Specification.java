@@ -206,19 +206,23 @@ final class Specification {
                         trial -> trial.common.rows().anyMatch(row -> row.place().equals(place)));
     }
 
-    /** Returns whether a request was sent more often than in any trial, although each copy changes the bookkeeping. */
+    /** Returns the steps that an operation has sent more often than any of its permitted orders. */
+    List<Integer> stepsWithUnlearnedCopies(Operation operation) {
+        List<Integer> steps = new ArrayList<>(operation.stepsOfTail());
+        steps.removeIf(step -> permittedFor(operation).stream()
+                .flatMap(effect -> Stream.ofNullable(effect.trial))
+                .anyMatch(trial -> Collections.frequency(trial.order, step)
+                        >= operation.copiesOf(step).size()));
+        return steps;
+    }
+
+    /** Returns whether each copy of such a step changes the bookkeeping. */
     boolean hasUnlearnedBookkeeping(Operation operation) {
-        for (int step : operation.stepsOfTail()) {
+        for (int step : stepsWithUnlearnedCopies(operation)) {
             Trial once = firstTrialOf(step, 1);
             Trial twice = firstTrialOf(step, 2);
-            boolean counts = !exactRowsOf(once).equals(exactRowsOf(twice))
-                    || !bookkeepingOf(once).equals(bookkeepingOf(twice));
-            int copies = operation.copiesOf(step).size();
-            if (counts
-                    && copies > 1
-                    && permittedFor(operation).stream()
-                            .noneMatch(effect -> effect.trial != null
-                                    && Collections.frequency(effect.trial.order, step) >= copies)) {
+            if (!exactRowsOf(once).equals(exactRowsOf(twice))
+                    || !bookkeepingOf(once).equals(bookkeepingOf(twice))) {
                 return true;
             }
         }

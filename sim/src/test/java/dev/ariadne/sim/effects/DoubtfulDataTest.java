@@ -277,6 +277,40 @@ class DoubtfulDataTest {
     }
 
     @Test
+    void request_may_move_a_date_and_a_version_more_often_than_in_any_trial() {
+        assertThat(verdictOf(Disturbance.FAULTS, app -> {
+                    Map<String, Map<String, Object>> loans = new HashMap<>();
+                    app.handlers.add(operation -> {
+                        var loan =
+                                loans.computeIfAbsent(operation.id, id -> app.insert("loan", "name", id, "version", 0));
+                        if (app.isHit) {
+                            operation.tail.add(new Operation.Attempt(0, 0));
+                        }
+                        int renewals = (int) loan.get("version") + (app.isHit ? 2 : 1);
+                        loan.putAll(Map.of(
+                                "version",
+                                renewals,
+                                "due",
+                                LocalDate.of(2026, 1, 1).plusWeeks(renewals)));
+                        return app.isHit ? 500 : 200;
+                    });
+                }))
+                .isEqualTo(Verdict.PASS);
+    }
+
+    @Test
+    void number_from_background_work_may_name_a_batch() {
+        assertThat(verdictOf(Disturbance.FAULTS, app -> {
+                    int[] batch = {0};
+                    app.handle(id -> {
+                        int number = app.isHit ? batch[0] : ++batch[0];
+                        app.after(1, () -> app.insert("export", "name", id, "batch", number));
+                    });
+                }))
+                .isEqualTo(Verdict.QUESTION);
+    }
+
+    @Test
     void date_that_differs_between_equal_operations_is_not_compared() {
         assertThat(verdictOf(
                         Disturbance.FAULTS,
