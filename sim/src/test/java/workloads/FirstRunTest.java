@@ -69,6 +69,9 @@ class FirstRunTest {
         /** The status of a charge that exceeds the stock, and therefore has no effect. */
         private int statusIfSoldOut = 409;
 
+        private boolean countsCustomers;
+        private boolean breaksAfterDuplicate;
+
         void serve() throws Exception {
             boots++;
             HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
@@ -84,7 +87,9 @@ class FirstRunTest {
             Map<String, String> row =
                     Map.of("customer", exchange.getRequestURI().getPath().substring("/charges/".length()));
             String method = exchange.getRequestMethod();
-            if (charges.size() >= stock) {
+            long customers = charges.stream().distinct().count();
+            if ((countsCustomers ? customers : charges.size()) >= stock
+                    || (breaksAfterDuplicate && customers < charges.size())) {
                 respond(exchange, statusIfSoldOut, "sold out");
                 return;
             }
@@ -190,8 +195,24 @@ class FirstRunTest {
             sim.run();
         }
 
+        /** The stock lasts until the end of the races, but not for the load that follows them. */
+        @SimTest(seeds = 1)
+        void race_with_tight_stock(Sim sim) {
+            shop.stock = 66;
+            shop.countsCustomers = true;
+            start(sim);
+            checkEffects(sim, script.put("/charges/{id}", "{}").expectStatus(200)).every(Duration.ofSeconds(1));
+            sim.run();
+        }
+
+        @SimTest(seeds = 30)
+        void race_that_breaks_the_service(Sim sim) {
+            shop.breaksAfterDuplicate = true;
+            run(sim, script.put("/charges/{id}", "{}"));
+        }
+
         /** The first run has the first seed, so only a later run with races can find this bug. */
-        @SimTest(from = 1, seeds = 17)
+        @SimTest(from = 1, seeds = 9)
         void race_of_second_seed(Sim sim) {
             shop.isFixed = sim.seed() != 2;
             run(sim, script.put("/charges/{id}", "{}"));
@@ -354,7 +375,29 @@ class FirstRunTest {
         System.setProperty(STATUS, statusIfSoldOut);
 
         assertThat(SAMPLES.failures("tight_stock")).isEmpty();
-        assertThat(takeConsole()).contains("32 races");
+        assertThat(takeConsole()).contains("32 races", "warning: The first run does not count");
+    }
+
+    @Test
+    void race_that_looks_like_a_used_up_stock_fails_even_if_the_time_is_up() {
+        assertThat(SAMPLES.report("race_that_breaks_the_service", "time=1s", "shrink=0"))
+                .contains("1 run of the search for races");
+    }
+
+    @Test
+    void job_with_other_seeds_races_although_an_earlier_first_run_has_passed() {
+        assertThat(SAMPLES.failures("race_of_second_seed", "seeds=1..1")).isEmpty();
+        assertThat(SAMPLES.report("race_of_second_seed", "seeds=2..30", "time=1s", "shrink=0"))
+                .contains("Two concurrent copies");
+    }
+
+    @Test
+    void verification_accepts_a_fix_after_which_the_plan_uses_up_the_stock() {
+        String report = SAMPLES.report("race_with_tight_stock", "failures=1", "shrink=0");
+
+        System.setProperty(IS_FIXED, "true");
+        assertThat(SAMPLES.failures("race_with_tight_stock", "verify=" + find("-Dsim.verify=([^\\s']+)", report)))
+                .isEmpty();
     }
 
     @Test
@@ -365,7 +408,7 @@ class FirstRunTest {
 
     @Test
     void race_that_a_later_run_finds_also_replays_with_one_start_after_an_edit() {
-        String report = SAMPLES.report("race_of_second_seed", "failures=1", "shrink=0");
+        String report = SAMPLES.report("race_of_second_seed", "failures=1", "shrink=3");
         takeConsole();
 
         System.setProperty(STATUS, "an edit");
@@ -375,12 +418,12 @@ class FirstRunTest {
     }
 
     @Test
-    void second_job_omits_the_first_run_only_if_that_run_has_passed_with_the_same_code() {
+    void second_job_races_without_learning_only_if_the_first_run_has_passed_with_the_same_code() {
         System.setProperty(IS_FIXED, "true");
         assertThat(SAMPLES.failures("race", "seeds=1")).isEmpty();
         assertThat(takeConsole()).contains("The first operation of user");
         assertThat(SAMPLES.failures("race", "seeds=1")).isEmpty();
-        assertThat(takeConsole()).contains("was omitted", "32 races").doesNotContain("The first operation of user");
+        assertThat(takeConsole()).contains("32 races").doesNotContain("The first operation of user");
 
         System.clearProperty(IS_FIXED);
         for (int job = 0; job < 2; job++) {

@@ -257,9 +257,12 @@ public record RunSpec(Plan given, Branch branch) {
         return with(Knob.REQUEST_RACES, IF_CHECKED);
     }
 
-    /** Returns this run of {@link #withRaces}, but learning the effects itself. */
-    public RunSpec learningBeforeRaces() {
-        return with(Knob.LEARNING_BEFORE_RACES, "true");
+    /** Returns the plan of a new run with races that has the seed and the known findings of the given plan. */
+    public static Plan racesLike(Plan plan, boolean learnsItself) {
+        return withRaces(plan.seed())
+                .with(Knob.LEARNING_BEFORE_RACES, Boolean.toString(learnsItself))
+                .withKnobs(Maps.filterKeys(plan.knobs(), Knob.KNOWN_FINDING::matches))
+                .asPlan();
     }
 
     public RunSpec withRaceDetector() {
@@ -385,6 +388,12 @@ public record RunSpec(Plan given, Branch branch) {
     /** Returns whether a saved plan belongs to a test that checks its effects. A plan of version 0.6 does not count, because its hash needs a warm-up. */
     public static boolean replaysWithoutWarmUp(Plan plan) {
         return plan.has(Knob.LEARNING_BEFORE_RACES);
+    }
+
+    /** Returns whether a plan has races whose effects it learns itself. */
+    public static boolean learnsBeforeRaces(Plan plan) {
+        RunSpec spec = replaying(plan);
+        return spec.hasRaces() && spec.isOn(Knob.LEARNING_BEFORE_RACES);
     }
 
     public boolean racesIfChecked() {

@@ -10,7 +10,6 @@ import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
-import dev.ariadne.sim.engine.run.RunResult.Failed;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Runner;
@@ -26,6 +25,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -121,24 +121,23 @@ final class BatchSearch {
 
     /**
      * The warm-up is the first run of the search. If the test checks its effects, that run has races between requests instead of faults, because they
-     * find the most bugs for one start of the service. The search then begins with a second warm-up. The first run also learns the effects, so
-     * later jobs omit it once it has passed with the same code.
+     * find the most bugs for one start of the service. The search then begins with a second warm-up. The first run also learns the effects,
+     * unless it has passed with the same code in an earlier job.
      */
     private void warmUp(RunSpec first) {
         boolean mayRace = first.picksSettings() && !first.isHarsh() && runner.isUsersTest();
         if (mayRace && effectsFiles.hasPassedFirstRun()) {
-            sources.races.followFirstRun();
-            omissions.add(first.racing());
-            results.remarks.add(
-                    "The first run, with its races, was omitted, because it has passed with the same code.");
+            raceAfterLearningRun(first);
         } else {
+            List<RunResult> inconclusive = new ArrayList<>();
             warmUp(mayRace ? first.racingIfChecked() : first, run -> {
-                if (run.hasRacedRequests()) {
-                    addFirstRaces(first.racing(), run);
-                } else {
+                if (!run.hasRacedRequests()) {
                     deliver(first, run);
+                } else if (!addFirstRaces(first.racing(), run)) {
+                    inconclusive.add(run);
                 }
             });
+            inconclusive.forEach(run -> decide(first, run));
         }
         if (results.warmUp == null && !isStopped && !(hasResult && time.isUp())) {
             warmUp(first, run -> deliver(first, run));
@@ -173,54 +172,49 @@ final class BatchSearch {
         }
     }
 
-    /** An inconclusive run does not count. The search then begins with races that use the learning run, and therefore have the whole stock. */
-    private void addFirstRaces(RunSpec spec, RunResult run) {
+    private void raceAfterLearningRun(RunSpec first) {
+        RunSpec spec = RunSpec.withRaces(first.seed());
+        warmUp(spec, run -> {
+            if (run instanceof Ended) { // the search repeats a run that has hung
+                var unused = addFirstRaces(spec, run);
+            }
+        });
+    }
+
+    /** Repeats the races of an inconclusive run with the whole stock. No deadline prevents this, because the verdict depends on it. */
+    private void decide(RunSpec first, RunResult inconclusive) {
+        raceAfterLearningRun(first);
+        if (!inconclusive.hasPassed() && results.statistics().failures() == 0) {
+            results.remarks.add("warning: The first run does not count, because its learning may have used up a stock,"
+                    + " and the same races pass without that learning. It failed with: "
+                    + Ascii.truncate(inconclusive.headline(), NOTICE_WIDTH, "...") + " To replay it: "
+                    + runner.command(inconclusive, null));
+        }
+    }
+
+    /** Returns false if the run is inconclusive, and therefore does not count. */
+    private boolean addFirstRaces(RunSpec spec, RunResult run) {
         Acceptance acceptance = results.findings.acceptance;
         RunResult complete = acceptance
                 .revise(spec, run)
                 .map(revised -> acceptance.run(runner, revised, sources::newTrace))
                 .orElse(run);
         if (run.isInconclusive() || complete.isInconclusive()) {
-            return;
+            return false;
         } else if (run instanceof Ended ended
                 && run.hasPassed()
+                && RunSpec.learnsBeforeRaces(run.plan())
                 && Occurrence.allOf(run).isEmpty()) {
             effectsFiles.savePassedFirstRun(Simulator.of(ended.sim()).inputs());
         }
-        sources.races.followFirstRun();
-        sources.races.ended(spec, complete);
+        sources.races.precededBy(spec, complete);
         omissions.add(spec);
-        addAndReport(spec, complete);
-    }
-
-    /** Adds a run that the search has not chosen. */
-    private void addAndReport(RunSpec spec, RunResult run) {
-        add(spec, run, /* isAdditional= */ true);
-        Runnable followUp = reports.followUpOf(run);
+        add(spec, complete, /* isAdditional= */ true);
+        Runnable followUp = reports.followUpOf(complete);
         if (!isStopped && followUp != null) {
             followUp.run();
         }
-    }
-
-    /**
-     * Adds a new failure of a run with races as that of a run that learns the effects itself, if that run has the same failure. Its replay needs
-     * one start of the service, even after an edit.
-     */
-    private boolean addWithOwnLearning(RunSpec spec, RunResult run) {
-        if (!(run instanceof Failed failed) || time.isUp()) {
-            return false;
-        }
-        FindingId id = FindingId.of(failed.failure());
-        if (results.findings.all().stream().anyMatch(finding -> finding.id.equals(id))) {
-            return false;
-        }
-        RunSpec learning = spec.learningBeforeRaces();
-        RunResult other = results.findings.acceptance.run(runner, learning, sources::newTrace);
-        if (other instanceof Failed again && !again.isInconclusive() && id.equals(FindingId.of(again.failure()))) {
-            addAndReport(learning, again);
-            return true;
-        }
-        return false;
+        return true;
     }
 
     /** Records a run, and returns whether the search continues. */
@@ -231,7 +225,7 @@ final class BatchSearch {
             results.remarks.add("warning: The failing plan of seed " + run.seed()
                     + " from an earlier job was dropped, because the test now permits fewer faults. To replay it: "
                     + runner.command(run, null));
-        } else if (!source.equals(sources.races) || !addWithOwnLearning(spec, run)) {
+        } else {
             add(spec, run, source.isAdditional());
         }
         return !isStopped && !runner.needsIsolation();

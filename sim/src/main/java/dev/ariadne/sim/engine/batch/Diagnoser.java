@@ -22,6 +22,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.engine.shrink.BriefPlans;
 import dev.ariadne.sim.engine.shrink.FaultShrinking;
+import dev.ariadne.sim.engine.shrink.RacePlans;
 import dev.ariadne.sim.engine.shrink.RaceReversal;
 import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.engine.shrink.ScheduleShrinker;
@@ -288,7 +289,8 @@ public final class Diagnoser {
                             + " or hangSeconds in the test's annotation."));
         }
         int percent = whole.sim().hasMachines() ? FAULTS_PERCENT : WITHOUT_MACHINES_PERCENT;
-        Shrunk shrunk = FaultShrinking.shrink(forShrinking(variants, percent), whole, threads);
+        Ended start = replayed == null ? RacePlans.withOwnLearning(forShrinking(variants, percent), whole) : whole;
+        Shrunk shrunk = FaultShrinking.shrink(forShrinking(variants, percent), start, threads);
         shrunk = deadline.hasPassed() ? shrunk : FaultShrinking.resolveSteps(runner, shrunk);
         if (replayed == null && lastRun.hasPassed()) {
             Diagnosis untraced = Diagnosis.of(whole, stem, command)
@@ -406,6 +408,10 @@ public final class Diagnoser {
             adviceOnOutages(shown.asEnded().sim()).ifPresent(remarks::add);
             PlanSections.ofDenseRun(shown.asEnded()).ifPresent(remarks::add);
             PlanSections.ofBriefRun(shown.plan()).ifPresent(remarks::add);
+            if (shown.isInconclusive()) {
+                remarks.add(Section.remark(
+                        "This run has also learned the effects, so it may only have used up a stock. If so, raise that limit."));
+            }
             if (inevitabilityRuns > 0 && !isFirstReport && !deadline.hasPassed()) {
                 remarks.add(Section.remark(plotInevitability(traced).lines()));
             }

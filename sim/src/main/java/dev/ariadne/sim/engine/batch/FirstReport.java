@@ -8,6 +8,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.shrink.BriefPlans;
 import dev.ariadne.sim.engine.shrink.PlanShrinker;
+import dev.ariadne.sim.engine.shrink.RacePlans;
 import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.engine.shrink.Shrunk;
 import dev.ariadne.sim.engine.shrink.Suspects;
@@ -108,7 +109,8 @@ final class FirstReport {
      * are much shorter.
      */
     private Optional<TracedRun> writeAndShrink() {
-        shrunk = BriefPlans.shrink(variants, whole).orElse(shrunk);
+        shrunk = BriefPlans.shrink(variants, whole)
+                .orElseGet(() -> Shrunk.not(RacePlans.withOwnLearning(variants, whole)));
         if (shrunk.source() == Shrunk.Source.BRIEF || !isCostly) {
             write();
             return traced();

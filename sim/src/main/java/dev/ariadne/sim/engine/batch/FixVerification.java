@@ -70,10 +70,10 @@ final class FixVerification {
 
     private final Runner runner;
     private final Options options;
-    private final Plan named;
+    private Plan named;
 
     /** The smallest known plan for the finding of the plan that the user has named. */
-    private final Plan given;
+    private Plan given;
 
     private final Acceptance acceptance;
     private final KeptPlans kept;
@@ -157,6 +157,11 @@ final class FixVerification {
             runner.warmUp(given.seed(), given);
             return run(given);
         });
+        if (replay.isInconclusive()) { // after the fix, the run continues, and may use up a stock
+            given = RunSpec.racesLike(given, /* learnsItself= */ false);
+            named = given;
+            replay = run(given);
+        }
         replay.abortIfSkipped();
         Sim sim = requirePass(replay, "the plan still fails");
         if (replay.failure() != null) {

@@ -320,12 +320,12 @@ public final class TestParts {
     }
 
     /**
-     * Saves one start of a service whose effects are checked. A run with races is also the first run of its search. Any other plan was saved in a warm
+     * Saves one start of a service whose effects are checked. A run that learns and races is also the first run of its search. Any other plan was saved in a warm
      * JVM, so only a second run shows that it passes.
      */
     private TracedRun withoutWarmUp(Supplier<TracedRun> run) {
         TracedRun first = runner.isolating(run);
-        return first.result() instanceof Failed || first.result().hasRacedRequests() ? first : run.get();
+        return first.result() instanceof Failed || RunSpec.learnsBeforeRaces(first.result().plan()) ? first : run.get();
     }
 
     private void checkFirstRun(@Nullable RunResult first, RunResult later) {

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.search.source;
 
-import com.google.common.primitives.Ints;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
@@ -16,9 +15,11 @@ public final class RaceRuns implements Scheduler.Source {
     private final SeedSupply seeds;
     private boolean hasResult;
     private boolean checksEffects;
-    private boolean followsFirstRun;
     private int proposed;
     private int newFindings;
+
+    /** Whether the first seed has raced only in a run that learned the effects itself. */
+    private boolean owesFirstSeed;
 
     public RaceRuns(SeedSupply seeds) {
         this.seeds = seeds;
@@ -26,7 +27,7 @@ public final class RaceRuns implements Scheduler.Source {
 
     @Override
     public double weight() {
-        return checksEffects && proposed == 0 && !followsFirstRun ? FIRST : 1;
+        return checksEffects && proposed == 0 ? FIRST : 1;
     }
 
     @Override
@@ -42,10 +43,15 @@ public final class RaceRuns implements Scheduler.Source {
     @Override
     public Optional<RunSpec> next() {
         // A finding can hide another one in the same requests.
-        int due = (followsFirstRun ? 0 : 1) + seeds.used() / SEEDS_PER_RUN + newFindings;
-        return checksEffects && proposed < Ints.constrainToRange(due, seeds.hasNext() ? 0 : 1, seeds.all.size())
-                ? Optional.of(RunSpec.withRaces(seeds.all.get(proposed++)))
-                : Optional.empty();
+        int due = Math.min(seeds.all.size(), 1 + seeds.used() / SEEDS_PER_RUN + newFindings);
+        if (checksEffects && proposed < due) {
+            return Optional.of(RunSpec.withRaces(seeds.all.get(proposed++)));
+        } else if (owesFirstSeed && !seeds.hasNext()) {
+            // A later job begins with this run, so it could otherwise fail although nothing has changed.
+            owesFirstSeed = false;
+            return Optional.of(RunSpec.withRaces(seeds.all.get(0)));
+        }
+        return Optional.empty();
     }
 
     @Override
@@ -62,11 +68,11 @@ public final class RaceRuns implements Scheduler.Source {
         }
     }
 
-    /** Postpones the runs of this source, because the test's first run has had races, in this job or in an earlier one. */
-    public void followFirstRun() {
-        followsFirstRun = true;
-        hasResult = true;
-        checksEffects = true;
+    /** Counts a run with races that has preceded the search. */
+    public void precededBy(RunSpec spec, RunResult run) {
+        proposed++;
+        owesFirstSeed = run instanceof Ended && RunSpec.learnsBeforeRaces(run.plan());
+        ended(spec, run);
     }
 
     /** Returns whether the test needs a run with races. */
