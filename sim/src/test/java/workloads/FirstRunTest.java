@@ -201,7 +201,8 @@ class FirstRunTest {
             shop.stock = 66;
             shop.countsCustomers = true;
             start(sim);
-            checkEffects(sim, script.put("/charges/{id}", "{}").expectStatus(200)).every(Duration.ofSeconds(1));
+            checkEffects(sim, script.put("/charges/{id}", "{}").expectStatus(200))
+                    .every(Duration.ofSeconds(1));
             sim.run();
         }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A response that no serial order with the operation's rows has. The step is that of the request with this response. */
@@ -19,6 +20,9 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
         STATUSES_OF_RACE(
                 true, "The rows are those of a serial order, but in that order the request has another status."),
         STALE_READ(true, "The rows are right, but the read shows other rows for the whole recovery limit."),
+        POSSIBLY_STALE_READ(
+                false,
+                "This is harmless if the read shows data that may expire or be lost, and a bug if it shows a stale cache or index."),
         UNUSUAL_READ(
                 false,
                 "This is harmless if the read also shows attempts, the time or the process, and a bug if it is stale or has lost data."),
@@ -49,10 +53,6 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
         return kind.isFailure;
     }
 
-    ClientMismatch as(Kind other) {
-        return new ClientMismatch(other, operation, step, expected, actual);
-    }
-
     /** Groups the mismatches by their evidence, and describes the first of each group. */
     static List<Difference> describe(Stream<ClientMismatch> mismatches, List<Request> requests) {
         return Multimaps.asMap(Multimaps.index(mismatches.toList(), each -> each.evidence(requests))).values().stream()
@@ -60,14 +60,31 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
                 .toList();
     }
 
-    /** A failure also names its writes, because each can have its own bug. A user answers a question once for each request. */
+    /** A failure names its writes, because each can have its own bug. An accepted question about a read must not hide a stale member. */
     private Evidence evidence(List<Request> requests) {
         String subject = switch (kind) {
             case STATUSES_OF_RACE -> writes(requests);
             case STALE_READ -> actual.table() + " after " + writes(requests);
-            case UNUSUAL_READ, RESPONSE, TWO_SUCCESSES -> actual.table();
+            case POSSIBLY_STALE_READ, UNUSUAL_READ -> actual.table() + " " + differingMembers();
+            case RESPONSE -> actual.table() + (hasOtherStatus() ? " " + Responses.STATUS : "");
+            case TWO_SUCCESSES -> actual.table();
         };
         return Evidence.of(Evidence.Kind.REQUEST, subject).and(Evidence.Kind.PART, kind);
+    }
+
+    /** If the statuses differ, the bodies have nothing in common. */
+    private boolean hasOtherStatus() {
+        return expected.differences(actual).contains(Responses.STATUS);
+    }
+
+    private String differingMembers() {
+        return hasOtherStatus()
+                ? Responses.STATUS + " " + actual.wholeValueOf(Responses.STATUS)
+                : expected.differences(actual).stream()
+                        .map(ResponseMasks::generalize)
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(" "));
     }
 
     private String writes(List<Request> requests) {
@@ -85,6 +102,7 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
         return switch (kind) {
             case STATUSES_OF_RACE -> "A race of " + writes(requests) + " had statuses that no serial order has";
             case STALE_READ -> request + " contradicts the rows" + cause;
+            case POSSIBLY_STALE_READ -> request + " returned the result of another order, although the rows are right";
             case UNUSUAL_READ -> request + " returned an unusual result at the end, although the rows are right";
             case RESPONSE -> request + " had an unusual response, although the rows are right";
             case TWO_SUCCESSES ->
@@ -98,9 +116,7 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
                 headline + " (" + operation.id
                         + (operations == 1 ? "" : ", and " + Quantities.count(operations - 1, "more operation")) + ").",
                 operation.describeResponses(requests)));
-        // If the statuses differ, the bodies have nothing in common.
-        boolean hasOtherStatus = expected.differences(actual).contains(Responses.STATUS);
-        RowDiff diff = hasOtherStatus
+        RowDiff diff = hasOtherStatus()
                 ? new RowDiff(countsOf(statusOf(expected)), countsOf(statusOf(actual)))
                 : new RowDiff(countsOf(expected), countsOf(actual));
         List<String> remarks = new ArrayList<>(List.of(kind.remark));

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.effects.ClientMismatch.Kind;
 import dev.ariadne.sim.effects.Operation.Attempt;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -86,8 +86,10 @@ final class ClientView {
                 .filter(trial -> successes.stream().allMatch(attempt -> hasStatus(trial, attempt)))
                 .toList();
         if (sameStatuses.isEmpty()) {
-            // After a fault, a retry can complete the work of a failed attempt, and then respond like a repetition.
-            Kind kind = operation.isRace ? Kind.STATUSES_OF_RACE : Kind.RESPONSE;
+            // Another request can complete the work of a failed attempt, and then respond like a repetition.
+            Kind kind = operation.isRace && operation.tail.stream().allMatch(Attempt::isAcknowledged)
+                    ? Kind.STATUSES_OF_RACE
+                    : Kind.RESPONSE;
             return Optional.of(firstMismatch(kind, operation, successes, matches.get(0), this::hasStatus));
         }
         for (int step : operation.stepsOfTail()) {
@@ -167,53 +169,61 @@ final class ClientView {
         return mismatches;
     }
 
+    /** The first operations precede all faults and races. A member in which their reads differ may depend on the time or on the process. */
     private List<ClientMismatch> compareReads(List<Operation> operations, Snapshot snapshot) {
         List<ClientMismatch> all = new ArrayList<>();
         for (int step : learned.responses.finalReads) {
-            List<ClientMismatch> ofStep = operations.stream()
-                    .flatMap(operation -> compareRead(operation, step, matchesOf(operation, snapshot)).stream())
-                    .toList();
-            // If an operation without a fault or a race differs too, the read may depend on the time or on the process.
-            boolean isReliable =
-                    ofStep.stream().noneMatch(each -> each.operation().tail.isEmpty());
-            ofStep.forEach(each -> all.add(isReliable ? each : each.as(Kind.UNUSUAL_READ)));
+            ResponseMasks ofReliable = masks.copy();
+            for (Operation first : Iterables.filter(operations, each -> each.isPriming)) {
+                compareRead(first, step, matchesOf(first, snapshot), masks).ifPresent(mismatch -> {
+                    all.add(mismatch);
+                    ofReliable.hideDifferences(mismatch.expected(), mismatch.actual());
+                });
+            }
+            for (Operation other : Iterables.filter(operations, each -> !each.isPriming)) {
+                compareRead(other, step, matchesOf(other, snapshot), ofReliable).ifPresent(all::add);
+            }
         }
         return all;
     }
 
-    private Optional<ClientMismatch> compareRead(Operation operation, int step, List<Trial> matches) {
-        List<Row> permitted = masked(Trial.finalReadsOf(matches, step));
+    private Optional<ClientMismatch> compareRead(
+            Operation operation, int step, List<Trial> matches, ResponseMasks ofRead) {
+        List<Row> permitted = Lists.transform(Trial.finalReadsOf(matches, step), ofRead::apply);
         if (permitted.isEmpty()) {
             return Optional.empty();
         }
         Attempt attempt = service.read(operation, step);
-        Row actual = masks.apply(responses.rowOf(attempt, operation));
+        Row actual = ofRead.apply(responses.rowOf(attempt, operation));
         if (!Responses.showsData(attempt) || permitted.contains(actual)) {
             return Optional.empty();
         }
-        Kind kind = contradictsRows(operation, matches.get(0), step, actual) ? Kind.STALE_READ : Kind.UNUSUAL_READ;
+        List<Trial> withThatResult = learned.trials.stream()
+                .filter(trial -> Trial.finalReadsOf(List.of(trial), step).stream()
+                        .anyMatch(read -> ofRead.apply(read).equals(actual)))
+                .toList();
+        Kind kind = classifyRead(operation, matches.get(0), withThatResult);
         return Optional.of(ClientMismatch.closest(kind, operation, step, permitted, actual));
     }
 
-    /** Returns whether a read has a result that only the orders with other rows have. */
-    private boolean contradictsRows(Operation operation, Trial match, int step, Row actual) {
-        Predicate<Trial> showsActual =
-                trial -> masked(Trial.finalReadsOf(List.of(trial), step)).contains(actual);
-        List<Trial> others = learned.trials.stream().filter(showsActual).toList();
+    /** A read is stale if only orders with other rows have its result. */
+    private Kind classifyRead(Operation operation, Trial match, List<Trial> withThatResult) {
         Counts rows = specification.effectOf(match).owned();
-        if (others.isEmpty()
-                || others.stream()
+        if (withThatResult.isEmpty()
+                || withThatResult.stream()
                         .anyMatch(trial -> specification.effectOf(trial).owned().equals(rows))) {
-            return false;
+            return Kind.UNUSUAL_READ;
         }
         // The read may show ignored data, which a fault or a second write may rightly have changed.
         boolean mayShowIgnoredData = operation.racingRead == null
                 && observer.reader.usedIgnores.stream().anyMatch(name -> !isOfRequest(name));
         // A client that has never received a response may lack a cookie, without which it sees nothing.
-        boolean mayLackCookie = others.stream().anyMatch(trial -> trial.order.isEmpty())
+        boolean mayLackCookie = withThatResult.stream().anyMatch(trial -> trial.order.isEmpty())
                 && operation.stepsOfTail().stream()
                         .anyMatch(sent -> operation.copiesOf(sent).stream().noneMatch(Attempt::isAcknowledged));
-        return !mayShowIgnoredData && !mayLackCookie;
+        return operation.tail.isEmpty() || mayShowIgnoredData || mayLackCookie
+                ? Kind.POSSIBLY_STALE_READ
+                : Kind.STALE_READ;
     }
 
     private boolean isOfRequest(String ignored) {

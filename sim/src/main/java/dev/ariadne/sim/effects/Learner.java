@@ -3,10 +3,8 @@ package dev.ariadne.sim.effects;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
-import dev.ariadne.sim.effects.Specification.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -210,7 +208,7 @@ public final class Learner {
                 && learned.commonWait.compareTo(POLLING_PERIOD_MAX) < 0) {
             return false;
         }
-        learned.responses.writingReads.addAll(writingReads(sofar));
+        learned.responses.writingReads.addAll(ResponseLearner.writingReads(sofar));
         List<List<Integer>> orders =
                 Lists.reverse(Orders.all(learned.responses.classify(settings.requests()), sofar::accumulates));
         Set<String> ofRestart = isForRaces ? Set.of() : restart();
@@ -218,16 +216,6 @@ public final class Learner {
         boolean isComplete = latePlaces().isEmpty();
         changedMeanwhile.addAll(ofRestart);
         return isComplete;
-    }
-
-    /** Returns the reads after which no trial has the data of any trial that ends before them. */
-    private List<Integer> writingReads(Specification sofar) {
-        return Orders.upTo(settings.requests().size()).stream()
-                .filter(step -> !settings.requests().get(step).isWrite())
-                .filter(step -> Collections.disjoint(
-                        Lists.transform(sofar.effectsOf(Orders.repeated(step, 0)), Effect::all),
-                        Lists.transform(sofar.effectsOf(Orders.repeated(step, 1)), Effect::all)))
-                .toList();
     }
 
     /** Returns the wait after the first passes. An idle service is costly, so only a restart requires that they have settled completely. */

@@ -7,11 +7,13 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Learns the responses of the completed trials, and decides which reads can show whether a client sees the right data. */
 final class ResponseLearner {
@@ -39,6 +41,37 @@ final class ResponseLearner {
         this.observer = observer;
         learned = specification.learned;
         responses = new Responses(specification.settings, observer.reader);
+    }
+
+    /** Returns the steps of the reads that change data in the script's order. The first passes of trials suffice for that. */
+    static List<Integer> writingReads(Specification sofar) {
+        return Orders.upTo(sofar.settings.requests().size()).stream()
+                .filter(step -> !sofar.settings.requests().get(step).isWrite())
+                .filter(step -> differ(
+                        sofar, sofar.trialsOf(Orders.repeated(step, 0)), sofar.trialsOf(Orders.repeated(step, 1))))
+                .toList();
+    }
+
+    /** A place of the common data counts only if equal trials agree on it, which they do not if each takes another seat. */
+    private static boolean differ(Specification sofar, List<Trial> before, List<Trial> after) {
+        if (Collections.disjoint(
+                Lists.transform(before, sofar::exactRowsOf), Lists.transform(after, sofar::exactRowsOf))) {
+            return true;
+        }
+        for (String place : commonOf(sofar, after.get(0).common).places()) {
+            Function<Trial, Counts> change = trial ->
+                    commonOf(sofar, trial.common).filter(row -> row.place().equals(place));
+            List<Counts> without = before.stream().map(change).distinct().toList();
+            List<Counts> with = after.stream().map(change).distinct().toList();
+            if (without.size() == 1 && with.size() == 1 && !without.equals(with)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Counts commonOf(Specification specification, Counts unmasked) {
+        return specification.maskCommon(unmasked).plus(specification.bookkeepingIn(unmasked));
     }
 
     void learn() {
@@ -111,10 +144,10 @@ final class ResponseLearner {
         service.idle(learned.commonWait);
         Snapshot after = observer.snapshot();
         boolean hasChangedData = unchanged.stream()
-                        .anyMatch(
-                                trial -> !rowsOf(trial).equals(specification.maskOwned(after.rowsOf(trial.operation))))
-                || !specification
-                        .maskCommon(after.common().minus(before.common()))
+                        .anyMatch(trial -> !specification
+                                .maskExactly(before.rowsOf(trial.operation))
+                                .equals(specification.maskExactly(after.rowsOf(trial.operation))))
+                || !commonOf(specification, after.common().minus(before.common()))
                         .isEmpty();
         return hasChangedData ? Optional.of("it can change data") : Optional.empty();
     }

@@ -43,7 +43,7 @@ final class ResponseMasks implements Serializable {
                 seen.put(first.table(), generalize(member));
                 values.put(placeOf(first, member), value);
             });
-            sample.differences(first).forEach(member -> varying.put(first.table(), generalize(member)));
+            hideDifferences(sample, first);
         }
         if (samples.size() > 1) {
             first.cells().keySet().forEach(member -> confirmed.put(first.table(), generalize(member)));
@@ -59,6 +59,10 @@ final class ResponseMasks implements Serializable {
         });
     }
 
+    void hideDifferences(Row one, Row other) {
+        one.differences(other).forEach(member -> varying.put(one.table(), generalize(member)));
+    }
+
     Row apply(Row response) {
         Map<String, String> cells = Maps.filterKeys(response.cells(), member -> !isHidden(response.table(), member));
         return Row.whole(response.table(), new LinkedHashMap<>(cells));
@@ -66,9 +70,8 @@ final class ResponseMasks implements Serializable {
 
     private boolean isHidden(String request, String member) {
         String name = generalize(member);
-        return !member.equals(Responses.STATUS)
-                && (varying.containsEntry(request, name)
-                        || (seen.containsEntry(request, name) && !confirmed.containsEntry(request, name)));
+        boolean isUnconfirmed = seen.containsEntry(request, name) && !confirmed.containsEntry(request, name);
+        return varying.containsEntry(request, name) || (isUnconfirmed && !member.equals(Responses.STATUS));
     }
 
     List<String> hiddenMembersOf(String request) {
@@ -81,7 +84,7 @@ final class ResponseMasks implements Serializable {
         return response.table() + "." + generalize(member);
     }
 
-    private static String generalize(String member) {
+    static String generalize(String member) {
         return INDEX.matcher(member).replaceAll("/*");
     }
 }

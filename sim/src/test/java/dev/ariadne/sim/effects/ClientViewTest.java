@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClientViewTest {
@@ -139,15 +142,64 @@ class ClientViewTest {
     }
 
     @Test
-    void stale_read_is_a_question_if_an_operation_without_a_fault_has_one_too() {
+    void stale_read_is_a_question_if_the_operations_before_all_faults_have_it_too() {
         Checked checked = check((documents, load) -> {
             addStaleRead(documents, load);
-            load.add(documents.renameAndCache("old"));
-            load.get(1).extendPrefix();
+            documents.rows.keySet().forEach(id -> documents.cache.put(id, "old"));
         });
 
         assertThat(checked.failures()).isEmpty();
+        assertThat(checked.questions())
+                .containsExactly("GET /2 returned the result of another order, although the rows are right");
+    }
+
+    @Test
+    void question_about_one_member_does_not_hide_another_member_that_is_stale() {
+        Checked checked = check((documents, load) -> {
+            addStaleRead(documents, load);
+            documents.app.handlers.set(SHOW, operation -> {
+                int status = documents.show(operation);
+                documents.app.body = documents.app.body.replace("}", ", \"restarted\": true}");
+                return status;
+            });
+        });
+
+        assertThat(checked.failures()).hasSize(1);
         assertThat(checked.questions()).hasSize(1);
+    }
+
+    @Test
+    void read_is_compared_although_each_operation_takes_another_shared_row() {
+        Consumer<Documents> takingSeats = documents -> {
+            Iterator<Map<String, Object>> seats = IntStream.range(0, 1_000)
+                    .mapToObj(number -> documents.app.insert("seat", "name", "seat " + number, "balance", 0))
+                    .toList()
+                    .iterator();
+            ToIntFunction<Operation> create = documents.app.handlers.get(CREATE);
+            documents.app.handlers.set(CREATE, operation -> {
+                if (!documents.rows.containsKey(operation.id)) {
+                    FakeService.add(seats.next(), 1);
+                }
+                return create.applyAsInt(operation);
+            });
+        };
+
+        assertThat(check(takingSeats, ClientViewTest::addStaleRead).failures()).hasSize(1);
+    }
+
+    @Test
+    void read_that_only_raises_a_version_counts_as_a_write() {
+        Checked checked = check(
+                documents -> documents.app.handlers.set(SHOW, operation -> {
+                    documents
+                            .rows
+                            .getOrDefault(operation.id, new HashMap<>())
+                            .merge("version", 1, (old, one) -> (int) old + 1);
+                    return documents.show(operation);
+                }),
+                (documents, load) -> {});
+
+        assertThat(checked.check.racesWithReads()).isEmpty();
     }
 
     @Test

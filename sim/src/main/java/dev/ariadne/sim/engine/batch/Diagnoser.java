@@ -409,8 +409,9 @@ public final class Diagnoser {
             PlanSections.ofDenseRun(shown.asEnded()).ifPresent(remarks::add);
             PlanSections.ofBriefRun(shown.plan()).ifPresent(remarks::add);
             if (shown.isInconclusive()) {
-                remarks.add(Section.remark(
-                        "This run has also learned the effects, so it may only have used up a stock. If so, raise that limit."));
+                remarks.add(
+                        Section.remark(
+                                "This run has also learned the effects, so it may only have used up a stock. If so, raise that limit."));
             }
             if (inevitabilityRuns > 0 && !isFirstReport && !deadline.hasPassed()) {
                 remarks.add(Section.remark(plotInevitability(traced).lines()));

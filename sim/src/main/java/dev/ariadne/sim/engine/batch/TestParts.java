@@ -325,7 +325,10 @@ public final class TestParts {
      */
     private TracedRun withoutWarmUp(Supplier<TracedRun> run) {
         TracedRun first = runner.isolating(run);
-        return first.result() instanceof Failed || RunSpec.learnsBeforeRaces(first.result().plan()) ? first : run.get();
+        return first.result() instanceof Failed
+                        || RunSpec.learnsBeforeRaces(first.result().plan())
+                ? first
+                : run.get();
     }
 
     private void checkFirstRun(@Nullable RunResult first, RunResult later) {

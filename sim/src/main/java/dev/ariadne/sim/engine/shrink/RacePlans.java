@@ -14,7 +14,8 @@ public final class RacePlans {
         if (!(run instanceof Failed failed) || !run.hasRacedRequests() || RunSpec.learnsBeforeRaces(run.plan())) {
             return run;
         }
-        return variants.failingLike(run, RunSpec.racesLike(run.plan(), /* learnsItself= */ true)) instanceof Failed other
+        return variants.failingLike(run, RunSpec.racesLike(run.plan(), /* learnsItself= */ true))
+                                instanceof Failed other
                         && !other.isInconclusive()
                         && FindingId.of(other.failure()).equals(FindingId.of(failed.failure()))
                 ? other
