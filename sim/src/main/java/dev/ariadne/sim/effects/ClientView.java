@@ -181,10 +181,20 @@ final class ClientView {
                 });
             }
             for (Operation other : Iterables.filter(operations, each -> !each.isPriming)) {
-                compareRead(other, step, matchesOf(other, snapshot), ofReliable).ifPresent(all::add);
+                compareRead(other, step, matchesOf(other, snapshot), ofReliable)
+                        .filter(each -> each.isFailure() || hasUsualBookkeeping(other, snapshot))
+                        .ifPresent(all::add);
             }
         }
         return all;
+    }
+
+    /** Unusual bookkeeping has a question of its own, which a read that shows it would only repeat. */
+    private boolean hasUsualBookkeeping(Operation operation, Snapshot snapshot) {
+        Counts actual = specification.maskExactly(snapshot.rowsOf(operation));
+        return matchesOf(operation, snapshot).stream()
+                .map(specification::exactRowsOf)
+                .anyMatch(actual::equals);
     }
 
     private Optional<ClientMismatch> compareRead(

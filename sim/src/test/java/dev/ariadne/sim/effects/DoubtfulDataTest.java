@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.observe.RowChange;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -106,6 +107,29 @@ class DoubtfulDataTest {
                     });
                 }))
                 .isEqualTo(verdict);
+    }
+
+    @Test
+    void read_that_shows_a_doubtful_value_raises_no_second_question() {
+        Consumer<FakeService> program = app -> {
+            Map<String, Map<String, Object>> rows = new HashMap<>();
+            app.reads.add(0);
+            app.handle(id -> app.body =
+                    rows.containsKey(id) ? "{\"attempts\": " + rows.get(id).get("attempts") + "}" : "{}");
+            app.handle(id ->
+                    rows.computeIfAbsent(id, any -> app.insert("job", "name", id, "attempts", app.isHit ? 2 : 1)));
+        };
+        FakeService reference = new FakeService(1, program);
+        Learned learned = Learner.learn(reference.settings(), reference);
+        FakeService app = new FakeService(2, program);
+        EffectsCheck check = new EffectsCheck(app.settings(), app, () -> learned);
+        List<Operation> load = List.of(app.newOperation());
+        app.isHit = true;
+        app.advance(load.get(0), List.of(0, 1));
+
+        assertThat(check.withClientView(check.finish(load, Duration.ZERO), load).questions())
+                .map(Difference::identity)
+                .containsExactly("After a fault, job.attempts is 2 instead of 1");
     }
 
     @Test
