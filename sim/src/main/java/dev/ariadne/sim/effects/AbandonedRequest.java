@@ -114,6 +114,7 @@ final class AbandonedRequest {
                 .filter(row -> kindOf(row) == Table.Kind.REQUESTS)
                 .toList();
         return !marked.isEmpty()
+                && !extra.stream().allMatch(row -> isDuplicate(row, base))
                 && keepsEarlierRows
                 && (messages.isEmpty() || !messages.stream().allMatch(this::isUsual))
                 && Multimaps.asMap(Multimaps.index(calls, Row::table)).values().stream()
@@ -126,6 +127,18 @@ final class AbandonedRequest {
                                 !isUsual(row) || isRecord(row) || amountOf(row).isPresent() || isPartOf(row, marked));
     }
 
+    /** A further row that differs from a usual one only in numbers, such as its ordinal, does not show that anything was undone. */
+    private boolean isDuplicate(Row extra, Effect base) {
+        return !hasDeclaredStatus(extra)
+                && !specification.settings.hasRulesOfRelease06()
+                && base.owned().combine(actual, BigDecimal::min).rows().anyMatch(extra::differsOnlyInNumbersFrom);
+    }
+
+    /** Returns the tables that the request writes when it succeeds. */
+    Set<String> usualTables() {
+        return specification.changeOf(step).tables();
+    }
+
     /** Returns whether each usual row has its own unusual row that undoes it. Only a cancellation without an amount may lack its counterpart. */
     private boolean cancelOut(List<Row> some) {
         List<Optional<BigDecimal>> offsets = new ArrayList<>(some.stream()
@@ -136,7 +149,8 @@ final class AbandonedRequest {
                 .filter(this::isUsual)
                 .map(AbandonedRequest::amountOf)
                 .toList();
-        if (sumOf(amounts).compareTo(sumOf(offsets)) == 0) { // a refund may have several parts
+        // A refund may have several parts.
+        if (!specification.settings.hasRulesOfRelease06() && sumOf(amounts).compareTo(sumOf(offsets)) == 0) {
             return Collections.frequency(amounts, Optional.empty()) <= Collections.frequency(offsets, Optional.empty())
                     && (sumOf(amounts).signum() > 0 || amounts.size() <= offsets.size());
         }
@@ -177,7 +191,8 @@ final class AbandonedRequest {
 
     /** A status may be a number too, but any other number must be restored. */
     private boolean differsInNumber(Row marked, Row earlier) {
-        return Sets.difference(marked.differences(earlier), marksOf(marked)).stream()
+        Set<String> statuses = specification.settings.hasRulesOfRelease06() ? Collections.emptySet() : marksOf(marked);
+        return Sets.difference(marked.differences(earlier), statuses).stream()
                 .anyMatch(column -> StoredRow.IS_NUMBER.test(earlier.valueOf(column)));
     }
 
@@ -233,11 +248,11 @@ final class AbandonedRequest {
 
     /** Returns whether the test has declared the status, so that no question remains. */
     boolean isDeclared() {
-        return !hasUnreadableCall()
-                && actual.rows()
-                        .anyMatch(row -> marksOf(row).stream()
-                                .anyMatch(column ->
-                                        specification.settings.compensated().contains(row.wholeValueOf(column))));
+        return !hasUnreadableCall() && actual.rows().anyMatch(this::hasDeclaredStatus);
+    }
+
+    private boolean hasDeclaredStatus(Row row) {
+        return marksOf(row).stream().map(row::wholeValueOf).anyMatch(specification.settings.compensated()::contains);
     }
 
     /** A call or a message that cannot be read may have any amount. */

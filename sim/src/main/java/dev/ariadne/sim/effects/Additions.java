@@ -40,6 +40,7 @@ final class Additions {
             usual.ifPresent(missing::remove);
             (usual.isPresent() ? kept : others).add(row);
         }
+        List<Row> extra = new ArrayList<>();
         for (Snapshot.Owned row : others) {
             if (row.stored().kind != Table.Kind.ROWS || !specification.states().isNew(mask(row))) {
                 return Optional.empty();
@@ -47,9 +48,13 @@ final class Additions {
             Optional<Snapshot.Owned> usual =
                     missing.stream().filter(each -> adds(mask(row), mask(each))).findFirst();
             usual.ifPresent(missing::remove);
-            usual.ifPresent(each -> kept.add(new Snapshot.Owned(row.stored(), each.renamed(), row.isClaim())));
+            usual.ifPresentOrElse(
+                    each -> kept.add(new Snapshot.Owned(row.stored(), each.renamed(), row.isClaim())),
+                    () -> extra.add(mask(row)));
         }
-        return missing.isEmpty() ? Optional.of(kept) : Optional.empty();
+        boolean hasDuplicate =
+                extra.stream().anyMatch(row -> kept.stream().map(this::mask).anyMatch(row::differsOnlyInNumbersFrom));
+        return missing.isEmpty() && !hasDuplicate ? Optional.of(kept) : Optional.empty();
     }
 
     private Row mask(Snapshot.Owned row) {

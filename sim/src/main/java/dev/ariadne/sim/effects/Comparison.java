@@ -9,11 +9,9 @@ import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Specification.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,9 +33,7 @@ final class Comparison {
     private final SharedSums sums;
     private final SharedSums sumsOfBookkeeping;
     private final Disturbance disturbance;
-    private final Map<Numbering.Entry, Operation> numbered = new HashMap<>();
-    private final ListMultimap<Column, Mismatch> duplicateNumbers = LinkedListMultimap.create();
-    private boolean hasAbandonedRequest;
+    private final DuplicateNumbers duplicates;
     final Snapshot snapshot;
     final List<Mismatch> mismatches = new ArrayList<>();
     final List<Question> questions = new ArrayList<>();
@@ -78,6 +74,7 @@ final class Comparison {
         this.snapshot = snapshot;
         this.disturbance = disturbance;
         keys = new KeyGraph(specification);
+        duplicates = new DuplicateNumbers(specification, disturbance);
         doubts.putAll("A restart changes existing rows", specification.masks.changedByRestart());
         Counts unmasked = snapshot.common().minus(earlier);
         common = specification.maskCommon(unmasked);
@@ -88,7 +85,7 @@ final class Comparison {
         sumsOfBookkeeping = new SharedSums(bookkeeping);
         sumsOfBookkeeping.addAnythingBetween(specification.learned.rounding.boundsAfter(operations.size()));
         operations.forEach(this::compare);
-        reportDuplicateNumbers();
+        duplicates.report(this::fail, questions::add);
         excess = sums.excess();
         excessOfBookkeeping = sumsOfBookkeeping.excess();
         wrongCommon = classifyExcess().plus(classifyExcessOfBookkeeping(operations));
@@ -178,11 +175,13 @@ final class Comparison {
         compareReferences(operation, rows, matches);
         compareResponses(operation, matches);
         compareUpdateTimes(operation, snapshot.rowsOf(operation), matches);
-        if (trials.size() == matches.size()) {
-            compareExactly(operation, trials);
-            compareDates(operation, rows, trials);
+        if (!specification.settings.hasRulesOfRelease06()) {
+            if (trials.size() == matches.size()) {
+                compareExactly(operation, trials);
+                compareDates(operation, rows, trials);
+            }
+            duplicates.collect(operation, snapshot.rowsOf(operation), trials);
         }
-        collectNumbers(operation);
         if (!operation.isPriming) {
             addCommon(matches);
         }
@@ -201,7 +200,7 @@ final class Comparison {
     /** A higher number may be a count of attempts, or the status of an abandoned request. The last response decides which is tried first. */
     private boolean explainsByFault(
             Operation operation, List<Snapshot.Owned> rows, List<Effect> permitted, AbandonedRequest abandoned) {
-        if (disturbance == Disturbance.NONE || operation.isRace) {
+        if (disturbance == Disturbance.NONE || operation.isRace || specification.settings.hasRulesOfRelease06()) {
             return false;
         }
         suspects.add(operation);
@@ -232,12 +231,12 @@ final class Comparison {
         List<Effect> bases = abandoned.bases();
         if (bases.isEmpty()) {
             return false;
-        } else if (abandoned.isDeclared()) {
+        } else if (abandoned.isDeclared() || specification.settings.hasRulesOfRelease06()) {
             excuses.put(abandoned.describe(), operation.id);
         } else {
             questions.add(abandoned.question(bases.get(0)));
         }
-        hasAbandonedRequest = true;
+        duplicates.noteAbandonedWrite(abandoned.usualTables());
         addCommon(bases);
         return true;
     }
@@ -251,7 +250,7 @@ final class Comparison {
             return;
         }
         Mismatch mismatch = new Mismatch(operation, closest(candidates.stream(), actual), actual);
-        if (candidates.stream().allMatch(expected -> lacksIncrement(expected, actual))) {
+        if (candidates.stream().allMatch(expected -> lacksIncrement(operation, expected, actual))) {
             fail(mismatch);
         } else if (!suspects.contains(operation) && specification.hasUnlearnedBookkeeping(operation)) {
             excuses.put(
@@ -262,14 +261,14 @@ final class Comparison {
     }
 
     /** Background work may combine several changes of a row, so that it increments the row's version only once. */
-    private boolean lacksIncrement(Counts expected, Counts actual) {
+    private boolean lacksIncrement(Operation operation, Counts expected, Counts actual) {
         return new RowDiff(expected, actual)
                 .changes().stream()
                         .anyMatch(change -> !specification.learned.lateTables.contains(change.table())
-                                && specification.states().lacksIncrement(change, actual));
+                                && specification.states().lacksIncrement(change, actual, operation));
     }
 
-    /** After a fault, a service may postpone its work by days, but it must not change a date that the requests determine. */
+    /** A date may depend on a fault or on shared state, as the next free delivery day does. Only a date that the requests move must be right. */
     private void compareDates(Operation operation, List<Snapshot.Owned> rows, List<Trial> trials) {
         if (disturbance == Disturbance.FAULTS_OF_CLOCKS) {
             return;
@@ -286,8 +285,7 @@ final class Comparison {
         }
         for (Dates.Shift shift : fewest) {
             Mismatch mismatch = new Mismatch(operation, shift.asRow(shift.expected()), shift.asRow(shift.actual()));
-            if ((operation.isRace || dates.isMovedByRequests(shift.column()))
-                    && !specification.masks.isBookkeeping(shift.column())) {
+            if (dates.isMovedByRequests(shift.column()) && !specification.masks.isBookkeeping(shift.column())) {
                 fail(mismatch);
             } else {
                 ask(mismatch);
@@ -295,39 +293,11 @@ final class Comparison {
         }
     }
 
-    private void collectNumbers(Operation operation) {
-        for (Snapshot.Owned row : snapshot.rowsOf(operation)) {
-            for (Numbering.Entry entry : specification.numbering().uniqueEntriesOf(row)) {
-                Operation first = numbered.computeIfAbsent(entry, any -> operation);
-                if (!first.equals(operation)) {
-                    Column column = entry.column();
-                    String value = row.renamed().valueOf(column.name());
-                    duplicateNumbers.put(
-                            column,
-                            new Mismatch(
-                                    operation,
-                                    column.asRow("a unique number"),
-                                    column.asRow(value + ", like " + first.id)));
-                }
-            }
-        }
-    }
-
-    /** A number can also name a batch of background work, or be a running total that returns to an earlier value when a request is undone. */
-    private void reportDuplicateNumbers() {
-        duplicateNumbers.forEach((column, duplicate) -> {
-            if (hasAbandonedRequest
-                    || specification.learned.lateTables.contains(column.table())
-                    || specification.masks.isBookkeeping(column)) {
-                questions.add(Question.aboutDuplicate(specification, column, duplicate));
-            } else {
-                fail(duplicate);
-            }
-        });
-    }
-
     /** Raises the questions about the common data, and returns its wrong part. A fault may add to the data that no request changes. */
     private Counts classifyExcess() {
+        if (specification.settings.hasRulesOfRelease06()) {
+            return excess;
+        }
         Set<String> incomplete = excess.times(-1).positive().places();
         Set<String> external = snapshot.unowned.stream()
                 .filter(row -> row.kind != Table.Kind.ROWS)

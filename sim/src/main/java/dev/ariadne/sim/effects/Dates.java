@@ -59,8 +59,12 @@ final class Dates {
 
     /** Returns the times in an operation's rows that differ from those of a trial with the same rows. */
     List<Shift> compare(Operation operation, List<Snapshot.Owned> rows, Trial trial) {
-        boolean isLate = operation.attempts().stream().anyMatch(each -> each.startNanos > AGE_MAX.toNanos());
-        return isLate ? List.of() : shifts(trial.rows, rows);
+        return maySeeAnotherDay(operation) ? List.of() : shifts(trial.rows, rows);
+    }
+
+    /** Returns whether midnight may have passed between the start of the run and a request of the operation. */
+    static boolean maySeeAnotherDay(Operation operation) {
+        return operation.attempts().stream().anyMatch(each -> each.startNanos > AGE_MAX.toNanos());
     }
 
     private List<Shift> shifts(List<Snapshot.Owned> expectedRows, List<Snapshot.Owned> actualRows) {

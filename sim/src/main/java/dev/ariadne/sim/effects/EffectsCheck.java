@@ -149,7 +149,8 @@ public final class EffectsCheck {
 
     /** Returns a noun phrase for each part of the data that the check cannot compare completely. */
     public List<String> gaps() {
-        return observer.reader.gaps();
+        return Stream.concat(observer.reader.gaps().stream(), specification.learned.further.gaps().stream())
+                .toList();
     }
 
     /** Sends the final reads, and adds the responses that no serial order has to the result of {@link #finish}. */

@@ -6,12 +6,12 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Compares the rows of each operation in the databases that a server has in addition to the test's own. Such a database may belong to another program,
@@ -28,7 +28,7 @@ final class FurtherDatabases implements Serializable {
     private final Masks masks = new Masks();
 
     /** The tables that get different rows from equal operations. */
-    private final Set<String> irregular = new HashSet<>();
+    private final Set<String> irregular = new TreeSet<>();
 
     private List<Row> sharedRows = List.of();
 
@@ -43,6 +43,7 @@ final class FurtherDatabases implements Serializable {
             }
         });
         var groups = Trial.byOrder(List.copyOf(twins.values()), pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
+        masks.learnVaryingNames(groups);
         masks.learn(groups);
         for (TrialGroup group : groups) {
             Counts first = group.first().owned().map(masks::apply);
@@ -50,6 +51,13 @@ final class FurtherDatabases implements Serializable {
                     .forEach(twin -> irregular.addAll(
                             twin.owned().map(masks::apply).minus(first).tables()));
         }
+    }
+
+    /** Returns a noun phrase for each table that is not compared. */
+    List<String> gaps() {
+        return irregular.stream()
+                .map(table -> "the table " + table + ", which gets different rows from equal operations")
+                .toList();
     }
 
     private static List<Snapshot.Owned> rowsOf(Operation operation, Snapshot snapshot) {

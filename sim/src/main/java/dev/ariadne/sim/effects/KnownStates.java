@@ -15,6 +15,7 @@ final class KnownStates {
     private final Masks masks;
     private final SetMultimap<Column, String> finalValues = HashMultimap.create();
     private final SetMultimap<Column, String> passingValues = HashMultimap.create();
+    private final Set<Row> finalRows = new HashSet<>();
     private final Set<Row> passingRows = new HashSet<>();
 
     /** The final and the passing rows, without their bookkeeping. */
@@ -23,8 +24,9 @@ final class KnownStates {
     KnownStates(Learned learned, Masks masks) {
         this.masks = masks;
         for (Trial trial : learned.trials) {
-            trial.newRows().rows().map(masks::applyExactly).forEach(row -> add(row, finalValues));
+            trial.newRows().rows().map(masks::applyExactly).forEach(finalRows::add);
         }
+        finalRows.forEach(row -> add(row, finalValues));
         for (Row row : learned.passingRows) {
             Row passing = generalize(masks.applyExactly(row));
             passingRows.add(passing);
@@ -67,17 +69,19 @@ final class KnownStates {
 
     /**
      * Returns whether a number lacks an increment, so that it has the value of an earlier state. Any other lower number may count down, as the
-     * remaining retries of a job do.
+     * remaining retries of a job do. Outside a race, the whole row must have an earlier state, because a recovery that skips a state also leaves a lower
+     * version.
      *
      * @param actual the exactly masked rows that contain the number
      */
-    boolean lacksIncrement(RowChange change, Counts actual) {
+    boolean lacksIncrement(RowChange change, Counts actual, Operation operation) {
+        Column column = new Column(change.table(), change.column());
         return isLower(change.after(), change.before())
-                && (finalValues.containsEntry(new Column(change.table(), change.column()), change.after())
+                && ((operation.isRace && finalValues.containsEntry(column, change.after()))
                         || actual.rows()
                                 .filter(row -> row.table().equals(change.table()))
                                 .filter(row -> row.wholeValueOf(change.column()).equals(change.after()))
-                                .anyMatch(row -> passingRows.contains(generalize(row))));
+                                .anyMatch(row -> finalRows.contains(row) || passingRows.contains(generalize(row))));
     }
 
     static boolean isLower(String one, String other) {

@@ -80,6 +80,9 @@ public final class Learned implements Serializable {
     /** Selects the data that can be compared. Only trials with pauses must agree, because a request can otherwise overtake background work. */
     void complete(Settings settings, Set<String> changedMeanwhile) {
         List<TrialGroup> groups = Trial.byOrder(trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
+        if (!settings.hasRulesOfRelease06()) {
+            masks.learnVaryingNames(groups);
+        }
         masks.learn(groups).learn(Trial.byOrder(trials, pace -> pace == Trial.Pace.NO_PAUSE));
         Set<String> places = new TreeSet<>(changedMeanwhile);
         trials.forEach(trial -> places.addAll(trial.common.places()));

@@ -146,7 +146,9 @@ public final class Learner {
             learned.lateTables.addAll(ofOwners.tables());
             previous = latest;
             Counts ofCommon = compared(now.common().minus(last.common()));
-            learned.lateTables.addAll(ofCommon.filter(Row::isNumber).tables());
+            if (!settings.hasRulesOfRelease06()) {
+                learned.lateTables.addAll(ofCommon.filter(Row::isNumber).tables());
+            }
             latest = ofCommon.places();
             for (String place : latest) {
                 lastChanges.put(place, age);
@@ -250,7 +252,9 @@ public final class Learner {
         idle(wait);
         Snapshot end = observer.snapshot();
         learned.trials.subList(first, learned.trials.size()).forEach(trial -> trial.rows = end.rowsOf(trial.operation));
-        learned.rounding.learn(learned.trials);
+        if (!settings.hasRulesOfRelease06()) {
+            learned.rounding.learn(learned.trials);
+        }
     }
 
     /** The trials of a pass share their pauses: each sends its first requests before any sends its next ones. */

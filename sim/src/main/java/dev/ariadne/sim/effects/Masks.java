@@ -44,6 +44,7 @@ final class Masks implements Serializable {
     private static final int NUMBERED_ROWS_MIN = 3;
 
     private final Map<String, Mask> byColumn = new TreeMap<>();
+    private final VaryingNames varyingNames = new VaryingNames();
 
     /** The columns that have the name of bookkeeping, but distinguish the rows of an operation. */
     private final Set<Column> numbering = new HashSet<>();
@@ -109,7 +110,13 @@ final class Masks implements Serializable {
         Masks copy = new Masks();
         copy.byColumn.putAll(byColumn);
         copy.numbering.addAll(numbering);
+        copy.varyingNames.addAll(varyingNames);
         return copy;
+    }
+
+    /** Must precede {@link #learn}, which chooses the masks by name. */
+    void learnVaryingNames(List<TrialGroup> groups) {
+        varyingNames.learn(groups);
     }
 
     /** Chooses the mask of each column that has none yet. */
@@ -130,10 +137,11 @@ final class Masks implements Serializable {
     }
 
     /** Only the trials with equally many rows in a table are comparable. */
-    private static void addSamples(TrialGroup group, ListMultimap<Column, SampleGroup> samples) {
+    private void addSamples(TrialGroup group, ListMultimap<Column, SampleGroup> samples) {
         List<ListMultimap<String, Row>> tablesOfTrials = new ArrayList<>();
         for (Trial trial : group.trials()) {
-            tablesOfTrials.add(Multimaps.index(trial.newRows().copies().toList(), Row::table));
+            tablesOfTrials.add(Multimaps.index(
+                    trial.newRows().copies().map(varyingNames::generalize).toList(), Row::table));
         }
         ListMultimap<String, Row> first = tablesOfTrials.get(0);
         for (String table : first.keySet()) {
@@ -267,7 +275,7 @@ final class Masks implements Serializable {
                 ? row
                 : maskedExactly.computeIfAbsent(row, any -> {
                     Map<String, String> cells = new LinkedHashMap<>();
-                    row.cells().forEach((name, value) -> {
+                    varyingNames.generalize(row).cells().forEach((name, value) -> {
                         Mask mask = byColumn.get(row.table() + "." + name);
                         (mask == null ? Optional.of(value) : mask.apply(value))
                                 .ifPresent(kept -> cells.put(name, kept));

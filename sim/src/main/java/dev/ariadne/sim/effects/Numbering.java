@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Knows the columns that number the operations consecutively without faults, as invoices are numbered. Such a number must stay unique. */
@@ -17,15 +16,32 @@ final class Numbering {
     /** The operations between the trials leave gaps, so only this share of the numbers needs a successor. */
     private static final double CONSECUTIVE_SHARE_MIN = 0.8;
 
-    /** Matches a short text whose last digits are a number, such as {@code INV-2026-0017}, but no time of day. */
-    private static final Pattern NUMBERED = Pattern.compile("([^:]{0,30}?)(?<!\\d)(\\d{1,9})([^\\d:]{0,10})");
+    /** Matches a short text, such as {@code INV-2026-0017} or {@code 17/2026}, but no time of day. */
+    private static final Pattern SHORT_TEXT = Pattern.compile("[^:]{1,50}");
+
+    /** Matches a group of digits. It excludes the current seconds since 1970 and longer times, because a clock can count like the operations. */
+    private static final Pattern NUMBER = Pattern.compile("(?<!\\d)(?!1[7-9]\\d{8}(?!\\d))\\d{1,12}(?!\\d)");
 
     private final Set<Column> columns = new HashSet<>();
 
-    /** A number in a cell, with the text around it. */
-    record Entry(Column column, String prefix, int number, String suffix) {
-        Entry next() {
-            return new Entry(column, prefix, number + 1, suffix);
+    /** A cell that contains a number. */
+    record Entry(Column column, String value) {
+        /** Returns each group of digits, because any of them may be the counter. */
+        private List<Counter> counters() {
+            return NUMBER.matcher(value)
+                    .results()
+                    .map(found -> new Counter(
+                            value.substring(0, found.start()),
+                            Long.parseLong(found.group()),
+                            value.substring(found.end())))
+                    .toList();
+        }
+    }
+
+    /** A number with the text around it. */
+    private record Counter(String prefix, long number, String suffix) {
+        Counter next() {
+            return new Counter(prefix, number + 1, suffix);
         }
     }
 
@@ -35,8 +51,11 @@ final class Numbering {
         SetMultimap<Column, Entry> byColumn = HashMultimap.create();
         owners.keySet().forEach(entry -> byColumn.put(entry.column, entry));
         byColumn.asMap().forEach((column, entries) -> {
+            Set<Counter> counters = new HashSet<>();
+            entries.forEach(entry -> counters.addAll(entry.counters()));
             long consecutive = entries.stream()
-                    .filter(entry -> owners.containsKey(entry.next()))
+                    .filter(entry ->
+                            entry.counters().stream().map(Counter::next).anyMatch(counters::contains))
                     .count();
             if (entries.size() >= NUMBERS_MIN
                     && consecutive >= CONSECUTIVE_SHARE_MIN * entries.size()
@@ -58,10 +77,8 @@ final class Numbering {
     private static List<Entry> entriesOf(Snapshot.Owned row) {
         List<Entry> entries = new ArrayList<>();
         row.renamed().cells().forEach((name, value) -> {
-            Matcher parts = NUMBERED.matcher(value);
-            if (parts.matches()) {
-                Column column = new Column(row.stored().table, name);
-                entries.add(new Entry(column, parts.group(1), Integer.parseInt(parts.group(2)), parts.group(3)));
+            if (SHORT_TEXT.matcher(value).matches() && NUMBER.matcher(value).find()) {
+                entries.add(new Entry(new Column(row.stored().table, name), value));
             }
         });
         return entries;

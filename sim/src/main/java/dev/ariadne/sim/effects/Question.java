@@ -60,12 +60,12 @@ record Question(@Nullable Operation operation, int step, String claim, RowDiff d
         return new Question(
                 duplicate.operation(),
                 specification.firstWriterOf(place),
-                "Two operations have the same " + column.place() + ", which is consecutive without faults",
+                "Two rows have the same " + column.place() + ", which is consecutive without faults",
                 new RowDiff(duplicate.expected(), duplicate.actual()),
                 Evidence.of(Evidence.Kind.TABLE, column.table())
                         .and(Evidence.Kind.COLUMN, column.name())
                         .and(Evidence.Kind.STATE, "duplicate"),
-                "This is harmless if the number names a batch or is a running total, and a bug if it must be unique.\n"
+                "This is harmless if the number names a batch, restarts each day or is a running total, and a bug if it must be unique.\n"
                         + remedyFor(place));
     }
 

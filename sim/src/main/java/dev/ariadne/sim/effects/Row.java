@@ -62,6 +62,14 @@ record Row(String table, String sharedRow, Map<String, String> cells) implements
                 column -> !Objects.equals(cells.get(column), other.cells.get(column)));
     }
 
+    /** Returns whether two rows of one table differ at most in numbers, as a payment and its duplicate with the next ordinal do. */
+    boolean differsOnlyInNumbersFrom(Row other) {
+        return table.equals(other.table)
+                && differences(other).stream()
+                        .flatMap(column -> Stream.of(wholeValueOf(column), other.wholeValueOf(column)))
+                        .allMatch(StoredRow.IS_NUMBER);
+    }
+
     String wholeValueOf(String column) {
         return cells.getOrDefault(column, "null");
     }

@@ -171,7 +171,8 @@ final class Specification {
     /** Returns the part of the common data that {@link #maskCommon} omits because of its names. */
     Counts bookkeepingIn(Counts common) {
         List<Map.Entry<Row, BigDecimal>> terms = new ArrayList<>();
-        Counts compared = common.filter(row -> !isSkipped(row) && learned.hasWatchedBookkeeping);
+        Counts compared = common.filter(
+                row -> !isSkipped(row) && learned.hasWatchedBookkeeping && !settings.hasRulesOfRelease06());
         compared.map(masks::applyExactly).entries().forEach((row, count) -> {
             if (isBookkeeping(row)) {
                 terms.add(Map.entry(row, count));

@@ -113,7 +113,7 @@ public enum Knob {
             "workload.decoded-data",
             TRUE,
             FALSE,
-            "The check of effects reads all databases, foreign keys and [formats](effects.md#the-observed-data), and a repeated `PUT` or `DELETE` counts once."),
+            "The check of effects reads all databases, foreign keys and [formats](effects.md#the-observed-data), and a repeated `PUT` or `DELETE` counts once. It also compares dates and consecutive numbers, and raises [questions](effects.md#questions) about rows."),
     CLIENT_VIEW(
             "workload.client-view",
             TRUE,

@@ -215,6 +215,26 @@ class DecodingTest {
         });
         assertThat(differences(program)).isEmpty();
         assertThat(FakeService.checkFurtherDatabases(program)).isEmpty();
+        FakeService service = new FakeService(1, program);
+        assertThat(Learner.learnForRaces(service.settings(), service).gaps())
+                .contains("the table billing.invoice, which gets different rows from equal operations");
+    }
+
+    @Test
+    void member_with_a_serial_key_in_its_name_is_compared_by_its_value() {
+        for (String format : List.of("ref=%s&qty[%d]=%d", "<cart ref='%s'><item%d qty='%d'/></cart>")) {
+            int[] key = {0}; // the checked run has other keys than the learning run
+            assertFinds(
+                    "POST /0 left wrong values in stub",
+                    (app, isHit) -> app.handle(id -> app.insert(
+                            "stub",
+                            "method",
+                            "POST",
+                            "path",
+                            "/cart",
+                            "body",
+                            String.format(format, id, ++key[0], isHit.getAsBoolean() ? 2 : 1))));
+        }
     }
 
     @Test

@@ -76,8 +76,7 @@ class DoubtfulDataTest {
         "points, 100, 90, 80, FAULTS, FAILURE",
         "failed_attempts, 0, 1, 1, FAULTS, PASS",
         "failed_attempts, 0, 1, 2, NONE, QUESTION",
-        "failed_attempts, 0, 1, 0, NONE, FAILURE",
-        "failed_attempts, 0, 1, 0, FAULTS, FAILURE",
+        "version, 0, 1, 0, FAULTS, QUESTION",
         "retries, 3, 3, 2, FAULTS, QUESTION",
         "version, 0, 2, 1, FAULTS, QUESTION",
         "fehler, , , timeout, FAULTS, QUESTION",
@@ -267,12 +266,157 @@ class DoubtfulDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"%d, 1, FAILURE", "INV-2026-%04d, 1, FAILURE", "%d, 10, PASS"})
+    @CsvSource({
+        "%d, 1, FAILURE",
+        "INV-2026-%04d, 1, FAILURE",
+        "%d/2026, 1, FAILURE",
+        "2026%06d, 1, FAILURE",
+        "1767225%03d, 1, PASS",
+        "%d, 10, PASS"
+    })
     void only_consecutive_numbers_must_stay_unique(String format, int distance, Verdict verdict) {
         assertThat(verdictOf(Disturbance.FAULTS, numbering(format, distance, last -> last)))
                 .isEqualTo(verdict);
         assertThat(verdictOf(Disturbance.FAULTS, numbering(format, distance, last -> last + 5)))
                 .isEqualTo(Verdict.PASS);
+    }
+
+    @Test
+    void racing_copies_must_get_different_numbers() {
+        assertThat(verdictOf(Disturbance.NONE, racing(numbering("%d", 1, last -> last))))
+                .isEqualTo(Verdict.FAILURE);
+        assertThat(verdictOf(Disturbance.NONE, racing(numbering("%d", 1, last -> last + 1))))
+                .isEqualTo(Verdict.PASS);
+    }
+
+    @Test
+    void items_of_one_operation_may_share_their_number() {
+        assertThat(verdictOf(Disturbance.NONE, racing(app -> {
+                    int[] last = {0};
+                    app.handle(id -> {
+                        app.insert("item", "name", id, "invoice", ++last[0]);
+                        app.insert("item", "name", id, "invoice", last[0]);
+                    });
+                })))
+                .isEqualTo(Verdict.PASS);
+    }
+
+    @Test
+    void numbers_may_restart_on_another_day() {
+        assertThat(verdictOf(Disturbance.FAULTS_OF_CLOCKS, numbering("%d", 1, last -> 1)))
+                .isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.FAULTS, app -> {
+                    int[] last = {0};
+                    app.handle(id -> {
+                        app.insert("ticket", "name", id, "number", ++last[0]);
+                        if (app.isHit) {
+                            app.idle(Duration.ofDays(1));
+                            last[0] = 0;
+                        }
+                    });
+                }))
+                .isEqualTo(Verdict.QUESTION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"invoice, QUESTION", "shipment, FAILURE"})
+    void abandoned_request_explains_duplicate_numbers_only_in_its_tables(String table, Verdict verdict) {
+        assertThat(verdictOf(Disturbance.FAULTS, app -> {
+                    int[] last = {0};
+                    app.compensated.add("STORNIERT");
+                    app.handle(id -> {
+                        if (!app.has("invoice", id)) {
+                            app.insert("invoice", "name", id, "number", ++last[0]);
+                        }
+                    });
+                    app.handlers.add(operation -> {
+                        if (app.has(table, "for " + operation.id)) {
+                            return 409;
+                        }
+                        app.insert(table, "note", "for " + operation.id, "status", app.isHit ? "STORNIERT" : "OK");
+                        last[0] -= app.isHit ? 2 : 0;
+                        return app.isHit ? 500 : 200;
+                    });
+                }))
+                .isEqualTo(verdict);
+    }
+
+    @Test
+    void lower_counter_fails_in_a_race_or_if_the_whole_row_is_an_earlier_state() {
+        assertThat(verdictOf(Disturbance.NONE, racing(countingAttempts("seen"))))
+                .isEqualTo(Verdict.FAILURE);
+        assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("new"))).isEqualTo(Verdict.FAILURE);
+        assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("seen"))).isEqualTo(Verdict.QUESTION);
+    }
+
+    /** The second request sets a status and increments a counter, but it loses the increment if it is hit. */
+    private static Consumer<FakeService> countingAttempts(String status) {
+        return app -> {
+            Map<String, Map<String, Object>> rows = new HashMap<>();
+            app.handle(id ->
+                    rows.computeIfAbsent(id, any -> app.insert("login", "name", id, "status", "new", "attempts", 0)));
+            app.handle(id -> {
+                int attempts = (int) rows.get(id).get("attempts");
+                rows.get(id).putAll(Map.of("status", status, "attempts", app.isHit ? attempts : attempts + 1));
+            });
+        };
+    }
+
+    @Test
+    void race_fails_only_for_a_date_that_requests_move() {
+        assertThat(verdictOf(Disturbance.NONE, racing(postponing(0)))).isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.NONE, racing(postponing(30)))).isEqualTo(Verdict.FAILURE);
+    }
+
+    private static Consumer<FakeService> postponing(int usualDays) {
+        return app -> {
+            LocalDate start = LocalDate.of(2026, 1, 2);
+            Map<String, Map<String, Object>> rows = new HashMap<>();
+            app.handle(id -> rows.computeIfAbsent(id, any -> app.insert("parcel", "name", id, "due", start)));
+            app.handle(id -> rows.get(id).put("due", start.plusDays(app.isHit ? 60 : usualDays)));
+        };
+    }
+
+    private static Consumer<FakeService> racing(Consumer<FakeService> program) {
+        return program.andThen(app -> app.races = true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"payment, 200, FAILURE", "payment, 500, FAILURE", "attempt_log, 200, QUESTION"})
+    void row_that_differs_only_in_its_ordinal_is_a_duplicate(String table, int status, Verdict verdict) {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handlers.add(operation -> {
+                            if (!app.has("payment", operation.id)) {
+                                app.insert("payment", "name", operation.id, "amount", 20, "line", 1);
+                            }
+                            if (app.isHit) {
+                                app.insert(table, "name", operation.id, "amount", 20, "line", 2);
+                            }
+                            return app.isHit ? status : 200;
+                        })))
+                .isEqualTo(verdict);
+    }
+
+    @Test
+    void plan_of_release_06_keeps_its_verdict() {
+        assertThat(verdictOfOldPlan(updating("points", 0, 1, 2))).isEqualTo(Verdict.FAILURE);
+        assertThat(verdictOfOldPlan(abandoning(9, true, 1))).isEqualTo(Verdict.FAILURE);
+        assertThat(verdictOfOldPlan(app -> app.handle(id -> {
+                    app.insert("charge", "name", id);
+                    if (app.isHit) {
+                        app.insert("protokoll", "name", "timeout");
+                    }
+                })))
+                .isEqualTo(Verdict.FAILURE);
+        assertThat(verdictOfOldPlan(abandoning("CANCELLED", true, 1))).isEqualTo(Verdict.PASS);
+        assertThat(verdictOfOldPlan(countingAttempts("new"))).isEqualTo(Verdict.PASS);
+        assertThat(verdictOfOldPlan(postponing(30))).isEqualTo(Verdict.PASS);
+        assertThat(verdictOfOldPlan(numbering("%d", 1, last -> last))).isEqualTo(Verdict.PASS);
+    }
+
+    private static Verdict verdictOfOldPlan(Consumer<FakeService> program) {
+        return verdictOf(Disturbance.FAULTS, program.andThen(app -> app.decodesData = false));
     }
 
     private static Consumer<FakeService> numbering(String format, int distance, IntUnaryOperator ifHit) {

@@ -40,6 +40,12 @@ final class FakeService implements Service {
     /** The faults that explain the hits. */
     Disturbance disturbance = Disturbance.FAULTS;
 
+    /** Is false in the replay of a plan of version 0.6.0. */
+    boolean decodesData = true;
+
+    /** Whether a hit request races with a copy that precedes it. */
+    boolean races;
+
     private Runnable afterCommit = () -> {};
     private final ListMultimap<String, Map<String, Object>> tables = LinkedListMultimap.create();
     private final TreeMap<Long, Runnable> timers = new TreeMap<>();
@@ -65,6 +71,10 @@ final class FakeService implements Service {
         for (int number = 1; number <= 12; number++) {
             Operation operation = service.newOperation();
             service.advance(operation, Orders.upTo(last));
+            if (service.races && number % 5 == 0) {
+                operation.isRace = true;
+                service.send(operation, List.of(last));
+            }
             service.isHit = number % 5 == 0;
             service.send(operation, List.of(last));
             service.isHit = false;
@@ -109,7 +119,7 @@ final class FakeService implements Service {
                 List.of("app1", "app2"),
                 ignored,
                 compensated,
-                /* decodesData= */ true,
+                decodesData,
                 Duration.ofSeconds(400));
     }
 
