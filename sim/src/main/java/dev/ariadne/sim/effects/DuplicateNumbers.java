@@ -2,14 +2,13 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
-import dev.ariadne.sim.effects.Comparison.Mismatch;
+import dev.ariadne.sim.effects.RowFindings.Mismatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Finds the numbers that several rows have, although the {@link Numbering} requires unique numbers. */
 final class DuplicateNumbers {
@@ -62,7 +61,7 @@ final class DuplicateNumbers {
         tablesOfAbandonedWrites.addAll(tables);
     }
 
-    void report(Consumer<Mismatch> failures, Consumer<Question> questions) {
+    void report(RowFindings findings) {
         for (Duplicate duplicate : duplicates) {
             Column column = duplicate.entry.column();
             String other = duplicate.first.equals(duplicate.second) ? "another of its rows" : duplicate.first.id;
@@ -71,9 +70,9 @@ final class DuplicateNumbers {
                     column.asRow("a unique number"),
                     column.asRow(duplicate.entry.value() + ", like " + other));
             if (mayBeHarmless(duplicate)) {
-                questions.accept(Question.aboutDuplicate(specification, column, mismatch));
+                findings.questions.add(Question.aboutDuplicate(specification, column, mismatch));
             } else {
-                failures.accept(mismatch);
+                findings.fail(mismatch);
             }
         }
     }

@@ -55,7 +55,7 @@ record Question(@Nullable Operation operation, int step, String claim, RowDiff d
         return questions;
     }
 
-    static Question aboutDuplicate(Specification specification, Column column, Comparison.Mismatch duplicate) {
+    static Question aboutDuplicate(Specification specification, Column column, RowFindings.Mismatch duplicate) {
         Set<String> place = Set.of(column.place());
         return new Question(
                 duplicate.operation(),

@@ -8,7 +8,7 @@
  *   <li>{@code Masks} hides the parts of values that differ between the trials of one order. {@code Specification} holds the result.
  *   <li>{@code Comparison} finds, for each operation of a run, the trials that its responses permit and whose rows it has. An operation ends at its
  *       first failed request or at its race, so few orders suffice, and no later request can erase the evidence.
- *   <li>{@code SharedSums} checks that one such trial for each operation adds up to the changes of the shared rows and to the rows without an owner.
+ *   <li>{@code CommonData} checks that one such trial for each operation adds up to the changes of the shared rows and to the rows without an owner.
  *   <li>{@code ClientView} compares the responses and the final reads of each operation with those of the trials that have its rows. {@code
  *       ResponseLearner} records them after all other learning, so that the timing of older plans does not change.
  * </ol>

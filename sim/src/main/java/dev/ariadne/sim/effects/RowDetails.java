@@ -1,0 +1,111 @@
+package dev.ariadne.sim.effects;
+
+import dev.ariadne.sim.effects.RowFindings.Mismatch;
+import dev.ariadne.sim.effects.Specification.Effect;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Compares the references, the bookkeeping, the dates and the numbers of an operation whose masked rows equal those of an order. */
+final class RowDetails {
+    private final Specification specification;
+    private final Snapshot snapshot;
+    private final Disturbance disturbance;
+    private final RowFindings findings;
+    private final Warnings warnings;
+    private final KeyGraph keys;
+    final DuplicateNumbers duplicates;
+
+    RowDetails(
+            Specification specification,
+            Snapshot snapshot,
+            Disturbance disturbance,
+            RowFindings findings,
+            Warnings warnings) {
+        this.specification = specification;
+        this.snapshot = snapshot;
+        this.disturbance = disturbance;
+        this.findings = findings;
+        this.warnings = warnings;
+        keys = new KeyGraph(specification);
+        duplicates = new DuplicateNumbers(specification, disturbance);
+    }
+
+    /** @param rows equal the rows of each match, except for their bookkeeping */
+    void compare(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {
+        List<Trial> trials = matches.stream()
+                .flatMap(each -> Stream.ofNullable(each.trial()))
+                .toList();
+        compareReferences(operation, rows, matches);
+        warnings.compareResponses(operation, matches);
+        warnings.compareUpdateTimes(operation, snapshot.rowsOf(operation), matches);
+        if (!specification.settings.hasRulesOfRelease06()) {
+            if (trials.size() == matches.size()) {
+                compareExactly(operation, trials);
+                compareDates(operation, rows, trials);
+            }
+            duplicates.collect(operation, snapshot.rowsOf(operation), trials);
+        }
+    }
+
+    private void compareReferences(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {
+        Counts actual = keys.of(rows, operation, operation.savedByPrefix);
+        List<Counts> expected = matches.stream()
+                .map(each -> each.trial() == null ? actual : keys.of(each.trial(), operation.savedByPrefix))
+                .toList();
+        if (!expected.contains(actual)) {
+            findings.fail(Mismatch.ofClosest(operation, expected.stream(), actual));
+        }
+    }
+
+    /** Compares the bookkeeping and the additions of a fault. */
+    private void compareExactly(Operation operation, List<Trial> trials) {
+        Counts actual = specification.maskExactly(snapshot.rowsOf(operation));
+        List<Counts> candidates =
+                trials.stream().map(specification::exactRowsOf).distinct().toList();
+        if (candidates.contains(actual)) {
+            return;
+        }
+        Mismatch mismatch = Mismatch.ofClosest(operation, candidates.stream(), actual);
+        if (candidates.stream().allMatch(expected -> lacksIncrement(operation, expected, actual))) {
+            findings.fail(mismatch);
+        } else if (!findings.suspects.contains(operation) && specification.hasUnlearnedBookkeeping(operation)) {
+            warnings.excuses.put(
+                    "A request that changes a counter each time was sent more often than without faults", operation.id);
+        } else {
+            findings.ask(mismatch);
+        }
+    }
+
+    /** Background work may combine several changes of a row, so that it increments the row's version only once. */
+    private boolean lacksIncrement(Operation operation, Counts expected, Counts actual) {
+        return new RowDiff(expected, actual)
+                .changes().stream()
+                        .anyMatch(change -> !specification.learned.lateTables.contains(change.table())
+                                && specification.states().lacksIncrement(change, actual, operation));
+    }
+
+    /** A date may depend on a fault or on shared state, as the next free delivery day does. Only a date that the requests move must be right. */
+    private void compareDates(Operation operation, List<Snapshot.Owned> rows, List<Trial> trials) {
+        if (disturbance == Disturbance.FAULTS_OF_CLOCKS) {
+            return;
+        }
+        Dates dates = specification.dates();
+        List<Dates.Shift> fewest = dates.compare(operation, rows, trials.get(0));
+        for (int i = 1; i < trials.size() && !fewest.isEmpty(); i++) {
+            List<Dates.Shift> shifts = dates.compare(operation, rows, trials.get(i));
+            fewest = shifts.size() < fewest.size() ? shifts : fewest;
+        }
+        if (fewest.isEmpty()
+                || !specification.stepsWithUnlearnedCopies(operation).isEmpty()) {
+            return; // each further copy may have moved the date
+        }
+        for (Dates.Shift shift : fewest) {
+            Mismatch mismatch = new Mismatch(operation, shift.asRow(shift.expected()), shift.asRow(shift.actual()));
+            if (dates.isMovedByRequests(shift.column()) && !specification.masks.isBookkeeping(shift.column())) {
+                findings.fail(mismatch);
+            } else {
+                findings.ask(mismatch);
+            }
+        }
+    }
+}
