@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import java.util.Map;
@@ -27,6 +27,9 @@ final class ContactOracle {
 
         /** The tick at which the current period began. */
         long since;
+
+        /** Whether a period begins in the current input. The node runs its overdue ticks first, so they belong to the previous period. */
+        boolean isBeginning;
 
         /**
          * The sender of the message being handled. The contact with that sender is recorded only after the ticks that
@@ -60,7 +63,7 @@ final class ContactOracle {
     void begins(int node) {
         Contacts contacts = nodes.get(node);
         if (contacts != null) {
-            contacts.since = contacts.ticks;
+            contacts.isBeginning = true;
             contacts.heard.clear();
         }
     }
@@ -72,16 +75,20 @@ final class ContactOracle {
         }
     }
 
-    void handled(int node, KvServer server) {
+    void handled(int node, RaftNode raft) {
         Contacts contacts = nodes.get(node);
-        long next = server.nextWake();
-        if (!applies || contacts == null || next == Long.MAX_VALUE) {
+        long next = raft.nextWake();
+        if (!applies || contacts == null || raft.failure() != null) {
             return;
         }
         long missed = contacts.nextWake < 0 ? 0 : (next - contacts.nextWake) / tickNanos;
         contacts.nextWake = next;
         contacts.ticks +=
                 Math.min(missed, electionTicks); // after a pause, the node runs at most this many missed ticks
+        if (contacts.isBeginning) {
+            contacts.since = contacts.ticks;
+            contacts.isBeginning = false;
+        }
         if (contacts.hearing != null) {
             contacts.heard.put(contacts.hearing, contacts.ticks);
             contacts.hearing = null;

@@ -10,7 +10,7 @@ import dev.ariadne.raft.storage.WalOptions;
 import dev.ariadne.scenarios.cluster.BridgedDisk;
 import dev.ariadne.scenarios.cluster.BridgedView;
 import dev.ariadne.scenarios.cluster.Knob;
-import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import dev.ariadne.sim.disk.SimDisk;
 import java.io.IOException;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class DurableImages {
         Image image;
     }
 
-    private final KvCluster cluster;
+    private final ObservedCluster cluster;
 
     /** Keyed by node, then by disk incarnation. */
     private final Map<Integer, Map<Long, Known>> known = new TreeMap<>();
@@ -56,7 +56,7 @@ final class DurableImages {
 
     private int derived;
 
-    DurableImages(KvCluster cluster) {
+    DurableImages(ObservedCluster cluster) {
         this.cluster = cluster;
     }
 

@@ -7,7 +7,9 @@ import dev.ariadne.raft.core.Message.RequestVoteResponse;
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Image;
 import dev.ariadne.scenarios.cluster.Knob;
 import java.util.List;
@@ -25,6 +27,8 @@ import java.util.TreeSet;
  *   <li>OneVote: a node votes for at most one candidate per term, and recovers its vote after a restart.
  *   <li>Elected: a leader has the votes of a quorum of its applied configuration. A joint configuration requires both
  *       majorities.
+ *   <li>Eligible: a node does not start a campaign if its ID in the membership refers to another incarnation, or if it
+ *       knows that its disk cannot store its vote.
  *   <li>TermMonotonic: the term of a running node never decreases. After a restart, a node's term is at least as high
  *       as every term in which it voted or acknowledged entries.
  *   <li>PreVote: no node adopts the term of a pre-vote request or of a granted pre-vote. With CheckQuorum, a leader
@@ -132,6 +136,27 @@ final class ElectionOracle {
         }
     }
 
+    /** Called when a node starts a campaign. */
+    void campaigns(int node) {
+        RaftNode raft = view.cluster().raft(node);
+        if (raft != null) {
+            Contact member = raft.addresses().get(raft.id());
+            long own = raft.identity().incarnation();
+            view.require(
+                    member == null || member.incarnation() == 0 || member.incarnation() == own,
+                    "Eligible",
+                    node,
+                    "campaigns as incarnation %s, but the member is %s",
+                    own,
+                    String.valueOf(member));
+            view.require(
+                    !raft.isDiskFull() && !raft.isDiskHung(),
+                    "Eligible",
+                    node,
+                    "campaigns although its disk is full or hung");
+        }
+    }
+
     private void checkPreVoteQuorum(int node, Configuration configuration, long term) {
         boolean skipsPreVote = handedOver.remove(node) || view.cluster().knobs().get(Knob.PRE_VOTE) == 0;
         if (!skipsPreVote) {
@@ -233,7 +258,8 @@ final class ElectionOracle {
         view.require(!asks && !grants, "PreVote", node, "adopts the term of %s", message);
     }
 
-    void grantingPreVote(int node, RequestVoteResponse answer) {
+    /** Called when a node decides to grant a pre-vote. The response waits for the disk, and the node may lead before it leaves. */
+    void grantingPreVote(int node, RequestVote request) {
         boolean protectsLeader = view.cluster().knobs().get(Knob.CHECK_QUORUM) == 1;
         view.require(
                 !(protectsLeader && view.node(node).leads()),
@@ -241,7 +267,7 @@ final class ElectionOracle {
                 node,
                 "leads term %s but grants a pre-vote: %s",
                 view.node(node).term,
-                answer);
+                request);
     }
 
     /** Called when a node receives TimeoutNow and is about to campaign. */

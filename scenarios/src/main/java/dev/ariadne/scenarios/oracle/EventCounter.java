@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.oracle;
 
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.core.Role;
-import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
 
@@ -18,10 +18,10 @@ final class EventCounter {
     /** @param recovering whether the node went down before it finished starting */
     void down(boolean recovering) {
         view.met(Situation.RECOVERY_CRASHED, recovering);
-        KvCluster cluster = view.cluster();
+        ObservedCluster cluster = view.cluster();
         int all = cluster.nodes().size();
         long up = cluster.nodes().stream()
-                .filter(node -> cluster.server(node) != null)
+                .filter(node -> cluster.raft(node) != null)
                 .count();
         view.met(Situation.MAJORITY_DOWN, up < all - all / 2);
         view.met(Situation.ALL_DOWN, up == 0);

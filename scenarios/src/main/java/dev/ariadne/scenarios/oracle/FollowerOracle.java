@@ -8,7 +8,7 @@ import dev.ariadne.raft.core.Message.RequestVoteResponse;
 import dev.ariadne.raft.core.Message.SnapshotChunk;
 import dev.ariadne.raft.core.Message.SnapshotChunkResponse;
 import dev.ariadne.raft.log.EntryId;
-import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +76,7 @@ final class FollowerOracle {
     }
 
     void up(int node, long snapshot) {
-        KvCluster cluster = view.cluster();
+        ObservedCluster cluster = view.cluster();
         var disk = cluster.disk(node);
         long newest = disk.durableView(cluster.world().now()).list().stream()
                 .filter(name -> name.matches("snapshot-[0-9a-f]{16}-[0-9a-f]{16}"))
@@ -173,15 +173,15 @@ final class FollowerOracle {
     void handled(int node) {
         Received known = receivedBy(node);
         LogModel log = view.node(node).log;
-        var server = view.cluster().server(node);
-        if (known.comparisons == 0 || log == null || server == null) {
+        var raft = view.cluster().raft(node);
+        if (known.comparisons == 0 || log == null || raft == null) {
             return;
         }
         known.comparisons--;
         for (long index = Math.max(view.node(node).commit, log.base().id().index()) + 1;
                 index <= log.last().id().index();
                 index++) {
-            long term = server.node().termAt(index);
+            long term = raft.termAt(index);
             view.require(
                     term == log.get(index).id().term(),
                     "LogKept",

@@ -2,12 +2,12 @@ package dev.ariadne.scenarios.oracle;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Image;
-import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,7 +26,7 @@ final class GlobalView {
     private final EnumMap<Situation, Long> met;
     private final List<NodeView> nodes = new ArrayList<>();
     private final CommittedLog committedLog;
-    private @Nullable KvCluster cluster;
+    private @Nullable ObservedCluster cluster;
     private @Nullable DurableImages durable;
     private @Nullable Violation violation;
 
@@ -45,7 +45,7 @@ final class GlobalView {
         return new GlobalView(counts, met, beginning);
     }
 
-    void watch(KvCluster watched) {
+    void watch(ObservedCluster watched) {
         cluster = watched;
         durable = new DurableImages(watched);
         watched.nodes().forEach(node -> nodes.add(new NodeView()));
@@ -74,7 +74,7 @@ final class GlobalView {
         return met.getOrDefault(situation, 0L);
     }
 
-    KvCluster cluster() {
+    ObservedCluster cluster() {
         return Objects.requireNonNull(cluster, "no cluster to watch");
     }
 
@@ -159,10 +159,12 @@ final class GlobalView {
      */
     @Nullable
     Image image(NodeId member, int leader) {
-        KvServer server = cluster().server(leader);
-        Contact meant = server == null ? null : server.node().addresses().get(member);
+        RaftNode raft = cluster().raft(leader);
+        Contact meant = raft == null ? null : raft.addresses().get(member);
         int node = (int) member.value();
-        return image(node, meant == null ? cluster().incarnation(node) : meant.incarnation());
+        // The incarnation is 0 until the member has registered.
+        return image(
+                node, meant == null || meant.incarnation() == 0 ? cluster().incarnation(node) : meant.incarnation());
     }
 
     /** Returns the first violation, or null if there is none. */

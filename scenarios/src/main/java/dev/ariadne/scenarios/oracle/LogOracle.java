@@ -1,12 +1,12 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.scenarios.oracle.LogModel.Link;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,12 +39,11 @@ final class LogOracle {
         registry.put(view.committedLog().base().id(), view.committedLog().base());
     }
 
-    void up(int node, KvServer server) {
-        Status status = server.node().status();
-        EntryId base = new EntryId(server.node().termAt(status.firstIndex() - 1), status.firstIndex() - 1);
+    void up(int node, RaftNode raft) {
+        Status status = raft.status();
+        EntryId base = new EntryId(raft.termAt(status.firstIndex() - 1), status.firstIndex() - 1);
         LogModel log = new LogModel(committedLink(node, base));
-        for (Entry entry :
-                server.node().entries(status.firstIndex(), status.last().index() + 1)) {
+        for (Entry entry : raft.entries(status.firstIndex(), status.last().index() + 1)) {
             append(node, log, entry);
         }
         view.node(node).log = log;

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.membership.AddressBook;
@@ -9,6 +8,7 @@ import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.ConfChangeException;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Image;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,13 +96,13 @@ final class MembershipOracle {
         }
     }
 
-    void applied(int node, long applied, KvServer server) {
+    void applied(int node, long applied, RaftNode raft) {
         if (applied < restored.getOrDefault(node, 0L)
                 || applied > view.committedLog().last()) {
             return;
         }
         fold();
-        Configuration there = server.node().configuration();
+        Configuration there = raft.configuration();
         Configuration expected = at(applied);
         view.require(
                 there.equals(expected),
@@ -112,7 +112,7 @@ final class MembershipOracle {
                 applied,
                 there,
                 expected);
-        AddressBook here = server.node().addresses();
+        AddressBook here = raft.addresses();
         AddressBook first = contacts.putIfAbsent(applied, here);
         if (first != null && !first.equals(here)) {
             view.report(
@@ -149,14 +149,13 @@ final class MembershipOracle {
         List<Configuration> found = new ArrayList<>();
         found.add(configurations.lastEntry().getValue());
         for (int node : view.cluster().nodes()) {
-            KvServer server = view.cluster().server(node);
+            RaftNode raft = view.cluster().raft(node);
             Image image = view.image(node);
-            if (server != null) {
-                Status status = server.node().status();
+            if (raft != null) {
+                Status status = raft.status();
                 found.add(at(status.hardState().commit()));
                 long from = Math.max(status.firstIndex(), view.committedLog().last() + 1);
-                uncommitted(
-                        server.node().entries(from, Math.max(from, status.last().index() + 1)), found);
+                uncommitted(raft.entries(from, Math.max(from, status.last().index() + 1)), found);
             } else if (image != null) {
                 found.add(at(image.hardState().commit()));
                 uncommitted(image.entries(), found);

@@ -20,10 +20,12 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.scenarios.cluster.ClusterListener;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import dev.ariadne.sim.disk.Crash;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * LogOracle}, {@link CommitOracle}, {@link DurabilityOracle}, {@link MembershipOracle}, {@link ProgressOracle}, {@link
  * ContactOracle}, {@link MachineOracle}, {@link ReadOracle}, {@link ConfirmationOracle}, {@link PatienceOracle}, {@link
  * HandoverOracle}, {@link FollowerOracle}, {@link SuccessorOracle}, {@link SnapshotOracle}, {@link RestOracle},
- * {@link BackpressureOracle}. This class checks one more:
+ * {@link BackpressureOracle}, {@link ResponseOracle}. This class checks one more:
  *
  * <ul>
  *   <li>NoCrash: a node stops only because of a disk fault.
@@ -72,6 +74,7 @@ public final class Oracles implements ClusterListener {
     private final SuccessorOracle successors;
     private final RestOracle rest;
     private final BackpressureOracle backpressure;
+    private final ResponseOracle responses;
 
     /** Null unless the run's features are {@linkplain FeatureCounts#record recorded}. */
     private @Nullable ProtocolFeatures features;
@@ -110,10 +113,16 @@ public final class Oracles implements ClusterListener {
         successors = new SuccessorOracle(view, machines, sessionsMax);
         rest = new RestOracle(view, knobs);
         backpressure = new BackpressureOracle(view, knobs);
+        responses = new ResponseOracle(view, knobs);
     }
 
     /** Must be called before the cluster starts. */
     public void watch(KvCluster cluster) {
+        observe(cluster);
+    }
+
+    /** Like {@link #watch}, for any cluster. */
+    public void observe(ObservedCluster cluster) {
         view.watch(cluster);
         cluster.nodes().forEach(node -> applied.add(-1L));
         FeatureCounts recording = FeatureCounts.recording();
@@ -207,6 +216,7 @@ public final class Oracles implements ClusterListener {
     /** Starts the quiet phase, which has little load and no faults. */
     public void restBegins() {
         rest.begins();
+        responses.restBegins();
     }
 
     /** Returns whether every running follower is in the replicate state, fully caught up, with no message in flight. */
@@ -216,6 +226,7 @@ public final class Oracles implements ClusterListener {
 
     public void restEnds() {
         rest.ends();
+        responses.restEnds(rest.members());
         for (int node : view.cluster().nodes()) {
             KvServer server = view.cluster().server(node);
             if (server != null) {
@@ -223,6 +234,16 @@ public final class Oracles implements ClusterListener {
                 machines.checkWhole(node, server.inspect().state());
             }
         }
+    }
+
+    /** Returns whether a node still owes a response. */
+    public boolean owesResponse() {
+        return responses.isWaiting(rest.members());
+    }
+
+    /** Reports a violation if a node still owes a response. The cluster must have been healthy for long enough. */
+    public void checkResponses() {
+        responses.checkAll(rest.members());
     }
 
     /** Compares the clients' history with the committed entries. Call this when no operation is in flight. */
@@ -242,16 +263,21 @@ public final class Oracles implements ClusterListener {
         if (features != null) {
             features.up(node, server);
         }
+        raftUp(node, server.node());
+    }
+
+    /** Like {@link #up}, for a node that does not run the store. */
+    public void raftUp(int node, RaftNode raft) {
         counter.count(Count.STARTS);
-        Status status = server.node().status();
+        Status status = raft.status();
         applied.set(node - 1, -1L);
         elections.up(node, status.hardState(), status.role());
         memberships.up(node);
-        logs.up(node, server);
+        logs.up(node, raft);
         commits.up(node, status.hardState().commit());
         durability.up(node);
         contacts.up(node);
-        followers.up(node, server.node().snapshotIndex());
+        followers.up(node, raft.snapshotIndex());
         patience.excused(node);
     }
 
@@ -260,7 +286,9 @@ public final class Oracles implements ClusterListener {
         counter.count(Count.CRASHES);
         down(node, kind);
         durability.crashed(node);
-        snapshots.check(node);
+        if (view.cluster().runsStore()) {
+            snapshots.check(node);
+        }
     }
 
     @Override
@@ -283,6 +311,7 @@ public final class Oracles implements ClusterListener {
             features.down(node, cause);
         }
         backpressure.down(node);
+        responses.down(node);
         counter.down(applied.set(node - 1, -1L) < 0);
         logs.down(node);
         elections.down(node);
@@ -374,8 +403,13 @@ public final class Oracles implements ClusterListener {
             patience.votedFor(node, e);
         } else if (event instanceof RaftEvent.CampaignStarted) {
             patience.campaigns(node);
+            elections.campaigns(node);
         } else if (event instanceof RaftEvent.VoteReceived e && e.preVote() && e.granted()) {
             elections.preVoteCounted(node, e.from(), e.term());
+        } else if (event instanceof RaftEvent.VoteJudged e
+                && e.granted()
+                && e.request().isPreVote()) {
+            elections.grantingPreVote(node, e.request());
         } else if (event instanceof RaftEvent.HigherTermSeen e) {
             elections.higherTermSeen(node, e.message());
         }
@@ -391,10 +425,10 @@ public final class Oracles implements ClusterListener {
             followers.replaced(node);
         }
         logs.appended(node, e);
-        KvServer server = view.cluster().server(node);
-        if (e.role() == Role.LEADER && server != null) {
-            memberships.appendedByLeader(node, e.entries(), server.node().applied());
-            handovers.appendedByLeader(node, server.node().status());
+        RaftNode raft = view.cluster().raft(node);
+        if (e.role() == Role.LEADER && raft != null) {
+            memberships.appendedByLeader(node, e.entries(), raft.applied());
+            handovers.appendedByLeader(node, raft.status());
             backpressure.appendedByLeader(node, e.entries());
         }
     }
@@ -408,9 +442,7 @@ public final class Oracles implements ClusterListener {
         }
         confirmations.sending(node, message);
         followers.sending(node, message);
-        if (message instanceof RequestVoteResponse m && m.granted() && m.preVote()) {
-            elections.grantingPreVote(node, m);
-        } else if (message instanceof RequestVoteResponse m && m.granted()) {
+        if (message instanceof RequestVoteResponse m && m.granted() && !m.preVote()) {
             voting(node, m.term(), m.to());
         } else if (message instanceof RequestVote m && !m.isPreVote()) {
             voting(node, m.term(), m.from());
@@ -449,16 +481,24 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void handled(int node, KvServer server) {
-        contacts.handled(node, server);
+        raftHandled(node, server.node());
+    }
+
+    /** Like {@link #handled}, for a node that does not run the store. */
+    public void raftHandled(int node, RaftNode raft) {
+        contacts.handled(node, raft);
         progress.handled(node);
         followers.handled(node);
-        long now = server.node().applied();
+        long now = raft.applied();
         if (now == applied.get(node - 1)) {
             return;
         }
         applied.set(node - 1, now);
-        machines.applied(node, now, server.digest());
-        memberships.applied(node, now, server);
+        KvServer server = view.cluster().server(node);
+        if (server != null) {
+            machines.applied(node, now, server.digest());
+        }
+        memberships.applied(node, now, raft);
     }
 
     @Override
@@ -466,6 +506,7 @@ public final class Oracles implements ClusterListener {
         if (features != null) {
             features.requested(node, request);
         }
+        responses.requested(node, request);
         if (isRead(request)) {
             reads.asked(request.id());
             if (!(request.body() instanceof KvOperation.Leased)) {
@@ -479,6 +520,7 @@ public final class Oracles implements ClusterListener {
         if (features != null) {
             features.replying(node, request, reply);
         }
+        responses.replying(node, request);
         if (reply instanceof KvReply.Done && isRead(request)) {
             reads.served(node, request.id(), appliedThere);
             confirmations.served(node, request.id());

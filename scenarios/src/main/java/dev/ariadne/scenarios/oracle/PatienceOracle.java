@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.RaftEvent;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import java.util.Map;
@@ -30,9 +30,9 @@ final class PatienceOracle {
     }
 
     void votedFor(int node, RaftEvent.VoteCast e) {
-        KvServer server = view.cluster().server(node);
-        if (server != null && e.candidate().value() != node) {
-            ticksFrom.put(node, server.nextWake());
+        RaftNode raft = view.cluster().raft(node);
+        if (raft != null && e.candidate().value() != node) {
+            ticksFrom.put(node, raft.nextWake());
         }
     }
 
@@ -46,10 +46,10 @@ final class PatienceOracle {
 
     /** Called during the tick in which a node starts to campaign. */
     void campaigns(int node) {
-        KvServer server = view.cluster().server(node);
+        RaftNode raft = view.cluster().raft(node);
         Long from = ticksFrom.remove(node);
-        if (server != null && from != null) {
-            long ticks = (server.nextWake() - from) / tickNanos + 1;
+        if (raft != null && from != null) {
+            long ticks = (raft.nextWake() - from) / tickNanos + 1;
             view.require(
                     ticks >= electionTicks,
                     "Patience",

@@ -1,11 +1,11 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Message.AppendEntriesResponse;
 import dev.ariadne.raft.core.ProgressView;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Image;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,17 +71,16 @@ final class ProgressOracle {
 
     /** Returns the leader's match index for a peer, or a negative value if it does not track that peer. */
     private long match(int leader, NodeId peer) {
-        KvServer server = view.cluster().server(leader);
-        ProgressView progress =
-                server == null ? null : server.node().status().progress().get(peer);
+        RaftNode raft = view.cluster().raft(leader);
+        ProgressView progress = raft == null ? null : raft.status().progress().get(peer);
         return progress == null ? -1 : progress.match();
     }
 
     void committedByLeader(int leader) {
-        KvServer server = view.cluster().server(leader);
+        RaftNode raft = view.cluster().raft(leader);
         NodeView seen = view.node(leader);
         LogModel log = seen.log;
-        if (server == null || log == null) {
+        if (raft == null || log == null) {
             return;
         }
         Known known = byLeader.computeIfAbsent(leader, l -> new Known());
@@ -89,7 +88,7 @@ final class ProgressOracle {
             known.term = seen.term;
             known.match.clear();
         }
-        server.node().status().progress().forEach((peer, progress) -> {
+        raft.status().progress().forEach((peer, progress) -> {
             view.met(Situation.WINDOW_FULL, progress.full());
             checkOrder(leader, known, peer, progress);
             checkMatch(leader, log, seen.term, peer, progress);

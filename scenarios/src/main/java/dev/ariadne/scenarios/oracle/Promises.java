@@ -39,6 +39,9 @@ public final class Promises {
             Map.entry("Elected", "A leader has the votes of a quorum."),
             Map.entry("ElectionSafety", "A term has at most one leader, and no other node acts as its leader."),
             Map.entry(
+                    "Eligible",
+                    "A node campaigns only as the member's own incarnation, and only with a writable disk."),
+            Map.entry(
                     "FreshRead",
                     "A read sees every entry that was committed on any node before the read was requested."),
             Map.entry(
@@ -76,6 +79,7 @@ public final class Promises {
             Map.entry("Recovery", "A disk is recoverable after any power failure."),
             Map.entry("Reply", "Every response matches its request."),
             Map.entry("Resources", "An idle cluster has no waiting requests and no lagging followers."),
+            Map.entry("Responds", "A node responds exactly once to every request, unless it crashes first."),
             Map.entry("Revisions", "The revisions in all responses describe one sequence of changes."),
             Map.entry("Signals", "A node's readiness, status, metrics, watches and log agree with its real state."),
             Map.entry("Simulator", "The simulator throws no exception during a run."),

@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.membership.NodeId;
-import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -15,7 +15,7 @@ final class ReplicaSampler {
     private static final int TERMS_MAX = 32;
 
     private final GlobalView view;
-    private final KvCluster cluster;
+    private final ObservedCluster cluster;
     private final long clusterId;
     private final ReplicaTrace replicas;
     private int previousNode;
@@ -26,7 +26,7 @@ final class ReplicaSampler {
         this.view = view;
         cluster = view.cluster();
         clusterId = cluster.clusterId();
-        replicas = new ReplicaTrace(trace, cluster.network());
+        replicas = new ReplicaTrace(trace, cluster::isBlocked);
     }
 
     static void start(GlobalView view, Trace trace) {
@@ -47,15 +47,15 @@ final class ReplicaSampler {
     private void sample(int node) {
         NodeView state = view.node(node);
         LogModel log = state.log;
-        KvServer server = cluster.server(node);
-        if (log == null || server == null) {
+        RaftNode raft = cluster.raft(node);
+        if (log == null || raft == null) {
             return;
         }
         long last = log.last().id().index();
         List<Long> terms = LongStream.rangeClosed(Math.max(log.base().id().index(), last - TERMS_MAX) + 1, last)
                 .mapToObj(index -> log.get(index).id().term())
                 .toList();
-        replicas.log(previousTime, node, state.commit, last, server.node().snapshotIndex(), terms);
+        replicas.log(previousTime, node, state.commit, last, raft.snapshotIndex(), terms);
         if (state.commit >= highestCommit && !state.configuration.voters().isEmpty()) {
             highestCommit = state.commit;
             replicas.voters(

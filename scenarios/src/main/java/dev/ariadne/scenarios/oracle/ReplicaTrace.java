@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /**
  * Describes the roles and logs of a cluster's nodes to the trace, for the replay page. It detects a lost quorum from the trace's
@@ -18,7 +19,7 @@ import java.util.TreeSet;
  */
 public final class ReplicaTrace {
     private final Trace trace;
-    private final SimNetwork network;
+    private final BiPredicate<Integer, Integer> isBlocked;
     private final Map<Integer, String> roles = new TreeMap<>();
     private final Map<Integer, Replication.Log> logs = new TreeMap<>();
     private final Set<Integer> stopped = new TreeSet<>();
@@ -27,8 +28,12 @@ public final class ReplicaTrace {
 
     /** Must be called before the first fault. */
     public ReplicaTrace(Trace trace, SimNetwork network) {
+        this(trace, network::isBlocked);
+    }
+
+    ReplicaTrace(Trace trace, BiPredicate<Integer, Integer> isBlocked) {
         this.trace = trace;
-        this.network = network;
+        this.isBlocked = isBlocked;
         trace.watch(this::observe);
     }
 
@@ -68,7 +73,7 @@ public final class ReplicaTrace {
         }
         String current = voterGroups.stream()
                 .filter(group -> !group.isEmpty())
-                .map(group -> QuorumLoss.describe(group, voter -> !stopped.contains(voter), network::isBlocked))
+                .map(group -> QuorumLoss.describe(group, voter -> !stopped.contains(voter), isBlocked))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("");

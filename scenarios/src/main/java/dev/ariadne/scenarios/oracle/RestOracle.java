@@ -15,7 +15,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>Resources: no update is waiting, no flow control window has messages in flight, every running follower is
- *       caught up and in the replicate state, and snapshots are taken on schedule.
+ *       caught up and in the replicate state, and snapshots are taken on schedule and are durable.
  *   <li>Stability: the leader and its term do not change. This is checked only with PreVote, which keeps other nodes
  *       from disrupting the leader.
  * </ul>
@@ -68,13 +68,13 @@ final class RestOracle {
             int node = (int) member.value();
             KvServer server = view.cluster().server(node);
             if (server != null) {
-                check(node, server.node().status());
+                check(node, server.node().status(), server.node().snapshotIndex());
             }
         }
     }
 
     /** Returns the members in the current leader's configuration. */
-    private List<NodeId> members() {
+    List<NodeId> members() {
         int now = leader();
         return now == 0 ? List.of() : view.node(now).configuration.members();
     }
@@ -126,8 +126,14 @@ final class RestOracle {
         return idle || view.cluster().isLost(node) || view.cluster().server(node) == null;
     }
 
-    private void check(int node, Status status) {
+    private void check(int node, Status status, long snapshotIndex) {
         Image image = view.image(node);
+        view.require(
+                image == null || image.snapshot().index() >= snapshotIndex,
+                "Resources",
+                node,
+                "relies on its snapshot at index %s, which is not durable",
+                snapshotIndex);
         long entries =
                 status.last().index() - (image == null ? 0 : image.snapshot().index());
         // A snapshot that became due within the last few entries may not be durable yet.

@@ -9,7 +9,7 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.storage.Image;
 import dev.ariadne.raft.storage.SnapshotFile;
-import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ final class SnapshotOracle {
     }
 
     private void check(int node, EntryId last) {
-        KvCluster cluster = view.cluster();
+        ObservedCluster cluster = view.cluster();
         try (SnapshotFile file = SnapshotFile.open(cluster.durableDisk(node), cluster.clusterId(), last)) {
             List<Bytes> pieces = new ArrayList<>();
             file.pieces().forEachRemaining(pieces::add);

@@ -16,7 +16,7 @@ import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.storage.Image;
 import dev.ariadne.raft.storage.Recovered;
 import dev.ariadne.scenarios.cluster.BridgedDisk;
-import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.cluster.ObservedCluster;
 import dev.ariadne.sim.disk.SimDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class SuccessorOracle {
 
     /** @param isCore whether the given nodes form a quorum of every possible configuration */
     void check(Predicate<List<Integer>> isCore) {
-        KvCluster cluster = view.cluster();
+        ObservedCluster cluster = view.cluster();
         try {
             for (int node : cluster.nodes()) {
                 KvServer server = cluster.server(node);
