@@ -7,7 +7,6 @@ import dev.ariadne.raft.core.Proposal;
 import dev.ariadne.raft.core.ProposeResult;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
-import dev.ariadne.raft.node.Outbox;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.Requests.Request;
@@ -18,7 +17,6 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +57,7 @@ final class Executions<R extends @Nullable Object> {
     }
 
     private final RaftNode node;
-    private final Outbox outbox;
+    private final ReplicaHost host;
     private final AppliedState<R> state;
     private final Formats formats;
     private final int sessionsMax;
@@ -78,9 +76,9 @@ final class Executions<R extends @Nullable Object> {
     /** The term of the leader that has received the waiting commands. */
     private long sentTerm;
 
-    Executions(RaftNode node, Outbox outbox, AppliedState<R> state, Formats formats, int sessionsMax) {
+    Executions(RaftNode node, ReplicaHost host, AppliedState<R> state, Formats formats, int sessionsMax) {
         this.node = node;
-        this.outbox = outbox;
+        this.host = host;
         this.state = state;
         this.formats = formats;
         this.sessionsMax = sessionsMax;
@@ -99,8 +97,8 @@ final class Executions<R extends @Nullable Object> {
     }
 
     private RequestId newId() {
-        String client = idleClients.isEmpty() ? UUID.randomUUID().toString() : idleClients.pop();
-        long createdMillis = state.sessions().creationMillis(System.currentTimeMillis());
+        String client = idleClients.isEmpty() ? host.newClientName() : idleClients.pop();
+        long createdMillis = state.sessions().creationMillis(host.wallClockMillis());
         return new RequestId(client, ++lastSequence, createdMillis);
     }
 
@@ -142,13 +140,13 @@ final class Executions<R extends @Nullable Object> {
 
     private void reportTime(long now) {
         boolean isOnlyVoter = node.configuration().voters().equals(List.of(node.id()));
-        Bytes entry = new ClusterClock.Report(node.id().value(), System.currentTimeMillis(), isOnlyVoter, sessionsMax)
-                .encode();
+        Bytes entry =
+                new ClusterClock.Report(node.id().value(), host.wallClockMillis(), isOnlyVoter, sessionsMax).encode();
         NodeId leader = node.leader();
         if (node.isLeader()) {
             node.propose(now, entry);
         } else if (leader != null) {
-            outbox.send(new Message.Propose(node.id(), leader, List.of(Proposal.of(entry))));
+            host.send(new Message.Propose(node.id(), leader, List.of(Proposal.of(entry))));
         }
     }
 
@@ -206,7 +204,7 @@ final class Executions<R extends @Nullable Object> {
             }
             int length = execution.entry.length();
             if (!batch.isEmpty() && bytes + length > MESSAGE_BYTES) {
-                outbox.send(new Message.Propose(node.id(), leader, batch));
+                host.send(new Message.Propose(node.id(), leader, batch));
                 batch.clear();
                 bytes = 0;
             }
@@ -217,7 +215,7 @@ final class Executions<R extends @Nullable Object> {
             execution.retryTick = ticks + (patience << Math.min(execution.attempts++, 3));
         }
         if (!batch.isEmpty()) {
-            outbox.send(new Message.Propose(node.id(), leader, batch));
+            host.send(new Message.Propose(node.id(), leader, batch));
         }
     }
 

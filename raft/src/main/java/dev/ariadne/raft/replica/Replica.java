@@ -112,14 +112,15 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
                 settings.maxPending,
                 settings.timeout,
                 callbacks,
-                () -> host.loop().offer(now -> {}));
+                () -> host.loop().offer(now -> {}),
+                System::nanoTime);
         try {
             var listeners = new ReplicaService.Listeners(
                     log, settings.leaderChanges, callbacks, () -> stop("was removed from the cluster"));
             service = new ReplicaService<>(
                     new AppliedState<>(state, settings.digest),
-                    host,
-                    config,
+                    new ProductionHost(host, config.wire(), callbacks),
+                    config.raft(),
                     settings.maxSessions,
                     requests,
                     listeners);

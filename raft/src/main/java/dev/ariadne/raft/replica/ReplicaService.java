@@ -4,9 +4,6 @@ import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.ProposeResult;
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.host.Address;
-import dev.ariadne.raft.host.NodeLoop;
-import dev.ariadne.raft.host.Roster;
-import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.Snapshot;
@@ -15,6 +12,7 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.node.MemberChange;
 import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.node.StateMachine;
 import dev.ariadne.raft.node.VoterChanges;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
@@ -22,9 +20,7 @@ import dev.ariadne.raft.replica.Requests.Request;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.DigestCheck;
 import dev.ariadne.raft.wiring.Discovery;
-import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
-import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.NodeLog;
 import dev.ariadne.raft.wiring.OutageDetector;
 import dev.ariadne.raft.wiring.RaftMetrics;
@@ -46,12 +42,9 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     /** The maximum number of requests that one turn starts, so that a burst cannot delay heartbeats. */
     private static final int BATCH_MAX = 512;
 
-    private static final int REGISTER_MILLIS_MAX = 500;
-
     private final AppliedState<R> state;
     private final Requests requests;
-    private final NodeLoop loop;
-    private final Wire wire;
+    private final ReplicaHost host;
     private final NodeLog log;
     private final RaftMetrics metrics = new RaftMetrics();
     private final Runnable onRemoval;
@@ -65,7 +58,6 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final SnapshotRequests snapshots;
     private final OutageDetector outages;
     private final StatusPublisher publisher;
-    private final Supplier<DigestCheck> digestCheck;
 
     /** The calls of {@link #ready} that wait for the comparison of digests. */
     private final List<Request<@Nullable Void>> readyRequests = new ArrayList<>();
@@ -88,32 +80,29 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     ReplicaService(
             AppliedState<R> state,
-            NodeHost host,
-            HostConfig config,
+            ReplicaHost host,
+            RaftNodeConfig config,
             int sessionsMax,
             Requests requests,
             Listeners listeners)
             throws IOException {
         this.state = state;
         this.requests = requests;
-        wire = config.wire();
+        this.host = host;
         log = listeners.log();
         onRemoval = listeners.onRemoval();
-        loop = host.loop();
-        digestCheck = host::digestCheck;
-        node = host.recover(new Applier(), host.transport(), this::happened, this::synced);
+        node = host.recover(new Applier(), this::happened, this::synced);
         log.recovered(node);
         if (node.snapshotIndex() > 0) {
             log.info().with("entry", node.snapshotIndex()).log("snapshot restored");
         }
         changes = new MemberRequests(node);
-        formats = new Formats(node, host.formatUpgrade(listeners.callbacks()));
-        executions = new Executions<>(node, host.transport(), state, formats, sessionsMax);
+        formats = new Formats(node, host.formatUpgrade());
+        executions = new Executions<>(node, host, state, formats, sessionsMax);
         transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
-        outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
-        publisher = new StatusPublisher(
-                node, host, config.raft(), state, listeners.onLeaderChange(), listeners.callbacks());
+        outages = new OutageDetector(log, config, host::trouble);
+        publisher = new StatusPublisher(node, host, config, state, listeners.onLeaderChange(), listeners.callbacks());
     }
 
     private void happened(RaftEvent event) {
@@ -167,7 +156,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     /** Rejects a call of {@link #ready}, or turns it into a read. Returns false if the call must keep waiting. */
     private boolean checkReadiness(Request<@Nullable Void> request) {
-        DigestCheck check = digestCheck.get();
+        DigestCheck check = host.digestCheck();
         if (node.isDiskFull() || status().diskFull()) { // the status also considers the free space
             Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
         } else if (node.isCommitStalled()) {
@@ -265,7 +254,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     public void flush() {
         requests.setLeader(liveLeader());
         List<LongConsumer> batch = requests.take(mayStartRequests() ? BATCH_MAX : 0);
-        long now = loop.now(); // a lease must be checked against a time after the arrival of the reads
+        long now = host.now(); // a lease must be checked against a time after the arrival of the reads
         batch.forEach(start -> start.accept(now));
         readyRequests.removeIf(this::checkReadiness);
         failIfRemoved();
@@ -364,7 +353,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     private void registerAt(Address member) {
         try {
-            Roster.register(member, wire, REGISTER_MILLIS_MAX, node.identity());
+            host.register(member, node.identity());
         } catch (IOException unreachable) {
             // The host repeats the registration until it is committed.
         }

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class Requests {
     private final Duration timeout;
     private final Executor callbacks;
     private final Runnable wakeLoop;
+    private final LongSupplier clock;
 
     /** The incomplete requests, in the order of their deadlines. */
     private final Set<Request<?>> pending = new LinkedHashSet<>();
@@ -53,12 +55,14 @@ final class Requests {
 
     private volatile @Nullable NodeId leader;
 
-    Requests(NodeId self, int countMax, Duration timeout, Executor callbacks, Runnable wakeLoop) {
+    /** @param clock returns monotonic nanoseconds */
+    Requests(NodeId self, int countMax, Duration timeout, Executor callbacks, Runnable wakeLoop, LongSupplier clock) {
         this.self = self;
         this.countMax = countMax;
         this.timeout = timeout;
         this.callbacks = callbacks;
         this.wakeLoop = wakeLoop;
+        this.clock = clock;
     }
 
     void setLeader(@Nullable NodeId known) {
@@ -134,20 +138,30 @@ final class Requests {
     /** Fails the requests that reach their deadline. Returns when the replica has stopped and no request is pending. */
     synchronized void enforceTimeouts() {
         while (stop == null || !pending.isEmpty()) {
-            Request<?> oldest = pending.isEmpty() ? null : pending.iterator().next();
-            long left =
-                    TimeUnit.NANOSECONDS.convert(timeout) - (oldest == null ? 0 : System.nanoTime() - oldest.created);
-            if (oldest != null && left <= 0) {
-                String missing = leader == null ? " found no leader" : " had no result";
-                oldest.fail(
-                        Reason.TIMEOUT,
-                        "node " + self + missing + " within " + timeout.toMillis()
-                                + " ms, so check that a majority of the voters is running",
-                        null);
-            } else {
+            long left = expire();
+            if (stop == null || !pending.isEmpty()) {
                 await(left);
             }
         }
+    }
+
+    /** Fails the requests that have reached their deadline, and returns the nanoseconds until the next possible deadline. */
+    synchronized long expire() {
+        long timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
+        while (!pending.isEmpty()) {
+            Request<?> oldest = pending.iterator().next();
+            long left = timeoutNanos - (clock.getAsLong() - oldest.created);
+            if (left > 0) {
+                return left;
+            }
+            String missing = leader == null ? " found no leader" : " had no result";
+            oldest.fail(
+                    Reason.TIMEOUT,
+                    "node " + self + missing + " within " + timeout.toMillis()
+                            + " ms, so check that a majority of the voters is running",
+                    null);
+        }
+        return timeoutNanos;
     }
 
     /** Rejects new requests, waits a limited time for the pending requests, and fails those that remain. */
@@ -155,8 +169,8 @@ final class Requests {
         if (stop == null) {
             stop = new Stop(detail, cause);
         }
-        long end = System.nanoTime() + graceNanos;
-        for (long left = graceNanos; left > 0 && !pending.isEmpty(); left = end - System.nanoTime()) {
+        long end = clock.getAsLong() + graceNanos;
+        for (long left = graceNanos; left > 0 && !pending.isEmpty(); left = end - clock.getAsLong()) {
             await(left);
         }
         List.copyOf(pending).forEach(request -> request.fail(Reason.STOPPED, detail + USE_ANOTHER_NODE, cause));
@@ -188,7 +202,7 @@ final class Requests {
     /** A request. Only the first attempt to complete it counts. */
     final class Request<T extends @Nullable Object> {
         private final CompletableFuture<T> future = new CompletableFuture<>();
-        private final long created = System.nanoTime();
+        private final long created = clock.getAsLong();
         private final int bytes;
 
         /** Whether the request may take effect. It changes only under the lock, while the request is pending. */

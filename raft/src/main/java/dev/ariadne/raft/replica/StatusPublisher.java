@@ -12,7 +12,6 @@ import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.ReplicaStatus.Follower;
 import dev.ariadne.raft.wiring.MetricsText;
-import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.RaftMetrics;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.time.Duration;
@@ -34,7 +33,7 @@ final class StatusPublisher {
     private record Sample(RaftSample raft, AddressBook addresses, int sessions, long takenNanos) {}
 
     private final RaftNode node;
-    private final NodeHost host;
+    private final ReplicaHost host;
     private final AppliedState<?> state;
     private final Consumer<LeaderChange> listener;
     private final Executor inOrder;
@@ -42,7 +41,7 @@ final class StatusPublisher {
     /** The loop publishes on each tick, so a sample that is older than an election timeout shows that the loop is blocked. */
     private final long ageNanosMax;
 
-    private final long startedNanos = System.nanoTime();
+    private final long startedNanos;
     private final Map<NodeId, Long> respondedNanos = new ConcurrentHashMap<>();
     private volatile Sample sample;
 
@@ -52,7 +51,7 @@ final class StatusPublisher {
 
     StatusPublisher(
             RaftNode node,
-            NodeHost host,
+            ReplicaHost host,
             RaftNodeConfig config,
             AppliedState<?> state,
             Consumer<LeaderChange> listener,
@@ -63,15 +62,16 @@ final class StatusPublisher {
         this.listener = listener;
         inOrder = MoreExecutors.newSequentialExecutor(callbacks);
         ageNanosMax = config.electionTicks() * config.tickNanos();
+        startedNanos = host.now();
         sample = sample(null);
     }
 
     private Sample sample(@Nullable String failure) {
         return new Sample(
-                RaftSample.of(node, failure, host, fromNonMembers),
+                host.sample(node, failure, fromNonMembers),
                 node.addresses(),
                 state.sessions().size(),
-                System.nanoTime());
+                host.now());
     }
 
     void droppedMessage() {
@@ -80,7 +80,7 @@ final class StatusPublisher {
 
     void received(Message message) {
         if (message.isResponse() && node.isLeader()) {
-            respondedNanos.put(message.from(), System.nanoTime());
+            respondedNanos.put(message.from(), host.now());
         }
     }
 
@@ -133,7 +133,7 @@ final class StatusPublisher {
 
     String metrics(RaftMetrics counters, long pendingRequests) {
         Sample now = sample;
-        boolean isBlocked = System.nanoTime() - now.takenNanos() > ageNanosMax;
+        boolean isBlocked = host.now() - now.takenNanos() > ageNanosMax;
         MetricsText out = counters.text(isBlocked ? now.raft().asUnresponsive() : now.raft());
         out.gauge("ariadne_sessions", "Clients whose last request the cluster remembers.", now.sessions());
         out.gauges(
@@ -151,7 +151,7 @@ final class StatusPublisher {
                 progress.match(),
                 lastIndex - progress.match(),
                 progress.state() == ProgressState.SNAPSHOT,
-                Duration.ofNanos(System.nanoTime() - responded));
+                Duration.ofNanos(host.now() - responded));
     }
 
     static List<Member> members(Configuration configuration, AddressBook addresses) {

@@ -5,7 +5,6 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.Requests.Request;
-import dev.ariadne.raft.wiring.NodeHost;
 import org.jspecify.annotations.Nullable;
 
 /** Transfers the leadership on request, and reports the outcome. Only the node loop may use this class. */
@@ -29,11 +28,11 @@ final class Transfers {
         }
     }
 
-    private final NodeHost host;
+    private final ReplicaHost host;
     private final RaftNode node;
     private @Nullable Transfer current;
 
-    Transfers(NodeHost host, RaftNode node) {
+    Transfers(ReplicaHost host, RaftNode node) {
         this.host = host;
         this.node = node;
     }

@@ -16,6 +16,7 @@ import dev.ariadne.raft.node.Outbox;
 import dev.ariadne.raft.node.RaftNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +42,20 @@ public final class FormatUpgrade {
      */
     public record Obstacle(NodeId member, boolean isUnreachable) {}
 
-    private static final int QUERY_MILLIS_MAX = 500;
+    /** Queries the member at an address for its format. The call may block. */
+    @FunctionalInterface
+    public interface Query {
+        FormatQuery.Response ask(Address member) throws IOException;
+    }
+
     private static final List<Single> NO_CHANGE = List.of(new Single(Kind.UPDATE, null));
 
     private final RaftNode node;
     private final Outbox outbox;
-    private final HostConfig config;
+    private final boolean holdsFormat;
+    private final Query query;
     private final Executor background;
-    private final MemberFormats responses;
+    private final Map<NodeId, FormatQuery.Response> responses;
     private final AtomicInteger runningQueries = new AtomicInteger();
 
     private long ticksSinceQueries;
@@ -61,17 +68,28 @@ public final class FormatUpgrade {
 
     private int blockedTicks;
 
-    FormatUpgrade(RaftNode node, Outbox outbox, HostConfig config, MemberFormats responses, Executor background) {
+    /**
+     * @param responses the latest response of each member, which the queries update
+     * @param background runs the queries
+     */
+    public FormatUpgrade(
+            RaftNode node,
+            Outbox outbox,
+            boolean holdsFormat,
+            Query query,
+            Map<NodeId, FormatQuery.Response> responses,
+            Executor background) {
         this.node = node;
         this.outbox = outbox;
-        this.config = config;
+        this.holdsFormat = holdsFormat;
+        this.query = query;
         this.responses = responses;
         this.background = background;
     }
 
     /** Returns whether this node holds the format or has recently met an obstacle. A service that can work without the format should not wait. */
     public boolean isBlocked() {
-        return config.holdsFormat() || blockedTicks > 0;
+        return holdsFormat || blockedTicks > 0;
     }
 
     /**
@@ -87,7 +105,7 @@ public final class FormatUpgrade {
             return null;
         }
         boolean isNeeded = needed > current;
-        if (config.holdsFormat()) {
+        if (holdsFormat) {
             return isNeeded ? new Obstacle(node.id(), false) : null;
         }
         NodeId leader = node.leader();
@@ -143,10 +161,10 @@ public final class FormatUpgrade {
 
     private void query(long clusterId, NodeId member, String address) {
         try {
-            FormatQuery.Response response = FormatQuery.ask(Address.parse(address), config.wire(), QUERY_MILLIS_MAX);
+            FormatQuery.Response response = query.ask(Address.parse(address));
             if (response.from().clusterId() == clusterId
                     && response.from().nodeId().equals(member)) {
-                responses.add(response);
+                responses.put(member, response);
             }
         } catch (IOException unreachable) {
             // The member's previous response remains valid.
@@ -162,7 +180,7 @@ public final class FormatUpgrade {
 
     /** Returns the last response of the member's current incarnation, or null. */
     private FormatQuery.@Nullable Response response(NodeId member) {
-        FormatQuery.Response response = responses.of(member);
+        FormatQuery.Response response = responses.get(member);
         long expected = incarnation(member);
         return response != null && (expected == 0 || expected == response.from().incarnation()) ? response : null;
     }

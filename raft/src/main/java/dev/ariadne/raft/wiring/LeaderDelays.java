@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  * Measures how long a leader waits for its own disk and for each follower. To keep the cost low, it times at most one
  * entry per tick. Only the node loop may use this class.
  */
-final class LeaderDelays {
+public final class LeaderDelays {
     /** Times how long a growing number, such as a log index, takes to reach a target. */
     private static final class Timer {
         private static final long IDLE = Long.MAX_VALUE;
@@ -71,12 +71,12 @@ final class LeaderDelays {
     private long term;
     private long lastIndex;
 
-    LeaderDelays(LongSupplier clock, RaftNodeConfig config) {
+    public LeaderDelays(LongSupplier clock, RaftNodeConfig config) {
         this.clock = clock;
         electionNanos = config.electionTicks() * config.tickNanos();
     }
 
-    void sent(Message message) {
+    public void sent(Message message) {
         if (message instanceof Message.Heartbeat heartbeat) {
             enter(message.term());
             Timer timer = followers
@@ -88,7 +88,7 @@ final class LeaderDelays {
         }
     }
 
-    void received(Message message) {
+    public void received(Message message) {
         Follower follower = message.term() == term ? followers.get(message.from()) : null;
         if (follower != null && message instanceof Message.HeartbeatResponse response) {
             follower.heartbeat().reach(clock, response.sent());
@@ -98,7 +98,7 @@ final class LeaderDelays {
     }
 
     /** Updates the measurements after a turn of the leader's loop. */
-    void flushed(RaftNode leader) {
+    public void flushed(RaftNode leader) {
         enter(leader.term());
         commit.reach(clock, leader.commit());
         durable.reach(clock, leader.durableCommit());
@@ -143,7 +143,7 @@ final class LeaderDelays {
     }
 
     /** Returns the responding voter that can take over soonest: one that has all committed entries, and is fast. */
-    Optional<NodeId> successor(long now, RaftNode leader) {
+    public Optional<NodeId> successor(long now, RaftNode leader) {
         Map<NodeId, ProgressView> progress = leader.status().progress();
         return progress.entrySet().stream()
                 .filter(peer -> !peer.getKey().equals(leader.id())

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The latest response of each member to a {@link FormatQuery}. The responses survive a restart, so that a cluster can
@@ -37,8 +36,9 @@ final class MemberFormats {
         responses.put(response.from().nodeId(), response);
     }
 
-    FormatQuery.@Nullable Response of(NodeId member) {
-        return responses.get(member);
+    /** Returns the responses by member. The caller may add to them. */
+    Map<NodeId, FormatQuery.Response> responses() {
+        return responses;
     }
 
     /** Writes any new responses to the disk. The call may block, so the node loop must not make it. */

@@ -7,6 +7,7 @@ import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.DigestQuery;
 import dev.ariadne.raft.host.FailureListener;
+import dev.ariadne.raft.host.FormatQuery;
 import dev.ariadne.raft.host.KnownPeers;
 import dev.ariadne.raft.host.MeasuredDisk;
 import dev.ariadne.raft.host.NodeLoop;
@@ -64,6 +65,7 @@ public final class NodeHost implements Closeable {
 
     private static final long TRANSFER_PAUSE_NANOS = 10_000_000;
     private static final long QUERY_SECONDS_MAX = 1;
+    private static final int FORMAT_QUERY_MILLIS_MAX = 500;
 
     /** How long the host waits for a step that uses the disk. */
     private static final long STEP_SECONDS_MAX = 10;
@@ -159,7 +161,9 @@ public final class NodeHost implements Closeable {
      * @param background runs the queries to the other members
      */
     public FormatUpgrade formatUpgrade(Executor background) {
-        return new FormatUpgrade(storage().node(), transport, config, formats, background);
+        FormatUpgrade.Query query = member -> FormatQuery.ask(member, config.wire(), FORMAT_QUERY_MILLIS_MAX);
+        return new FormatUpgrade(
+                storage().node(), transport, config.holdsFormat(), query, formats.responses(), background);
     }
 
     /** Makes the host close a resource of the service after the loop has stopped. Call this before {@link #start}. */
