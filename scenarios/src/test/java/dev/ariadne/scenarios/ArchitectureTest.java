@@ -158,6 +158,7 @@ class ArchitectureTest {
                     "scenarios.workload",
                     "scenarios.oracle",
                     "scenarios.catalog",
+                    "scenarios.steps",
                     "scenarios.guest",
                     "scenarios.embedded",
                     "scenarios.machines",

@@ -89,7 +89,7 @@ public final class Knobs {
         return get(Knob.SNAPSHOT_ENTRIES) * (1 + (node - 1) * get(Knob.SNAPSHOT_SPREAD));
     }
 
-    RaftNodeConfig node(int node) {
+    public RaftNodeConfig node(int node) {
         return new RaftNodeConfig(
                 nanos(Knob.TICK_MILLIS),
                 (int) get(Knob.ELECTION_TICKS),
@@ -121,7 +121,7 @@ public final class Knobs {
         };
     }
 
-    ServerConfig server() {
+    public ServerConfig server() {
         long patience = nanos(Knob.ATTEMPT_MILLIS);
         return new ServerConfig((int) get(Knob.SESSIONS), (int) get(Knob.WAITING), CHANGES_MAX, patience, patience);
     }

@@ -2,9 +2,11 @@ package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.machines.MachineRun;
 import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.steps.StepRun;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,19 @@ record FinishedRun(Sim sim, RunReport report, @Nullable Throwable cause) {
                 sim.nemesis().effects(),
                 run.history());
         return new FinishedRun(sim, report, null);
+    }
+
+    static FinishedRun of(StepRun run) {
+        String hash = run.sim().world().trace().hashText();
+        RunReport report = new RunReport(
+                run.recordedPlan(),
+                hash,
+                run.violation(),
+                run.counts(),
+                run.situations(),
+                new TreeMap<>(),
+                run.history());
+        return new FinishedRun(run.sim(), report, null);
     }
 
     static FinishedRun of(Plan plan, ZooKeeperRun run) {

@@ -10,6 +10,8 @@ import dev.ariadne.scenarios.node.NodeRun;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionRun;
 import dev.ariadne.scenarios.production.ProductionScenario;
+import dev.ariadne.scenarios.steps.StepRun;
+import dev.ariadne.scenarios.steps.StepScenario;
 import dev.ariadne.scenarios.zookeeper.Release;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
@@ -35,7 +37,10 @@ public enum TestedSystem {
     PRODUCTION,
     ZOOKEEPER,
     /** The etcd that is installed on this computer. */
-    ETCD;
+    ETCD,
+
+    /** The key-value store or a {@code Replica}, under the step scheduler. */
+    STEPS;
 
     /**
      * Returns the system that a scenario tests. An unknown name selects the store, because the store's plans may have
@@ -43,6 +48,7 @@ public enum TestedSystem {
      */
     public static TestedSystem of(String scenario) {
         return switch (scenario) {
+            case StepScenario.STORE_NAME, StepScenario.REPLICA_NAME -> STEPS;
             case NodeScenario.NAME -> NODE;
             case ProductionScenario.STORE_NAME, ProductionScenario.REPLICA_NAME -> PRODUCTION;
             case ZooKeeper.NAME -> ZOOKEEPER;
@@ -65,6 +71,7 @@ public enum TestedSystem {
         }
         return switch (this) {
             case STORE -> storeScenario(name);
+            case STEPS -> StepScenario.named(name);
             case NODE -> new NodeScenario();
             case PRODUCTION -> new ProductionScenario(name);
             case ZOOKEEPER -> new ZooKeeper(version == null ? ZooKeeper.USUAL_VERSION : version, known);
@@ -83,7 +90,9 @@ public enum TestedSystem {
                     ProductionScenario.REPLICA_NAME,
                     ZooKeeper.NAME,
                     Etcd.NAME,
-                    Etcd.SERIALIZABLE_NAME);
+                    Etcd.SERIALIZABLE_NAME,
+                    StepScenario.STORE_NAME,
+                    StepScenario.REPLICA_NAME);
             throw new IllegalArgumentException(unknown.getMessage() + ", " + others, unknown);
         }
     }
@@ -109,6 +118,7 @@ public enum TestedSystem {
     FinishedRun run(Plan plan, Trace trace, long until) {
         return switch (this) {
             case STORE -> StoreRun.of(plan, trace, until);
+            case STEPS -> FinishedRun.of(StepRun.of(plan, trace));
             case NODE -> FinishedRun.of(plan, NodeRun.of(plan, trace, until));
             case PRODUCTION -> FinishedRun.of(plan, ProductionRun.of(plan, trace, until));
             case ZOOKEEPER -> FinishedRun.of(plan, ZooKeeperRun.of(plan, trace, until));

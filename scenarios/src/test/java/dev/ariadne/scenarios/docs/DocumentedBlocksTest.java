@@ -120,6 +120,7 @@ class DocumentedBlocksTest {
                     database-service.md | mvn package | by hand
                     failures.md | Assertion failed | example
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
+                    store-steps.md | Check "ReadQuorum" | ExplainedBugsTest
                     failures.md | mvn test | by hand
                     failures.md | notes.getFD | .ci/checks/template
                     failures.md | NoteServerTest | by hand

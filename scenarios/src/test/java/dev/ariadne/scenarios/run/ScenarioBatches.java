@@ -59,6 +59,14 @@ final class ScenarioBatches {
         return of(scenario, corpus, regressionPlans(scenario), regressions);
     }
 
+    /** Returns the regression plans and the first seeds of a scenario that has no corpus as tests. */
+    Stream<DynamicTest> firstSeeds(PlanSource scenario, int seeds) {
+        return of(
+                scenario,
+                new SeedBatch.Settings(1, seeds, List.of(), false, false, false, false),
+                regressionPlans(scenario));
+    }
+
     /** Returns the corpus of a scenario on machines as tests. Its regression plans are too expensive for every build. */
     Stream<DynamicTest> onMachines(PlanSource scenario, SeedCorpus corpus) {
         return of(scenario, corpus, Stream.empty());

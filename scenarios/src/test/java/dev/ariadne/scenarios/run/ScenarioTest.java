@@ -4,6 +4,7 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
+import dev.ariadne.scenarios.steps.StepScenario;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.stream.Stream;
@@ -28,6 +29,16 @@ class ScenarioTest {
     @TestFactory
     Stream<DynamicTest> production_replica() throws IOException {
         return BATCHES.withEveryRequest(ProductionScenario.REPLICA_NAME, CORPUS);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> steps() {
+        return BATCHES.firstSeeds(StepScenario.STORE, 80);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> steps_replica() {
+        return BATCHES.firstSeeds(StepScenario.REPLICA, 40);
     }
 
     @TestFactory

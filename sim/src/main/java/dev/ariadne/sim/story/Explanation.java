@@ -81,7 +81,8 @@ public final class Explanation {
 
     /** Lists the given faults together with the run's scripted faults, in order of time. One further line describes its stalls. */
     public List<String> faultLines(List<TimedFault> faults) {
-        List<String> lines = new ArrayList<>(last(ListedFault.allOf(faults, chronicle), "fault", this::describe));
+        List<String> lines =
+                new ArrayList<>(last(ListedFault.allOf(faults, chronicle), PLAN_LINES_MAX, "fault", this::describe));
         List<StalledThread> stalls = chronicle.attachments(StalledThread.class);
         if (!stalls.isEmpty()) {
             StalledThread stall = stalls.get(stalls.size() - 1);
@@ -107,11 +108,18 @@ public final class Explanation {
     }
 
     public List<String> operationLines(Plan plan) {
-        return last(plan.operations(), "operation", line -> Stream.of(Lines.timed(line.at(), line.operation())));
+        return operationLines(plan, PLAN_LINES_MAX);
     }
 
-    private static <T> List<String> last(List<T> items, String noun, Function<T, Stream<String>> describe) {
-        int omitted = Math.max(0, items.size() - PLAN_LINES_MAX);
+    /** Lists at most the given number of the plan's last operations. */
+    public List<String> operationLines(Plan plan, int linesMax) {
+        return last(
+                plan.operations(), linesMax, "operation", line -> Stream.of(Lines.timed(line.at(), line.operation())));
+    }
+
+    private static <T> List<String> last(
+            List<T> items, int linesMax, String noun, Function<T, Stream<String>> describe) {
+        int omitted = Math.max(0, items.size() - linesMax);
         Stream<String> earlier =
                 omitted == 0 ? Stream.empty() : Stream.of("... " + Quantities.count(omitted, "earlier " + noun));
         return Stream.concat(earlier, items.stream().skip(omitted).flatMap(describe))

@@ -43,7 +43,8 @@ import picocli.CommandLine.Option;
             "",
             "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, "
                     + "catastrophe, disk-and-crash, reconfiguration, long-partition, short-reigns, overload, "
-                    + "unrestricted and rewrites test the key-value store. The scenario node runs the store's production node, "
+                    + "unrestricted and rewrites test the key-value store. The scenarios steps and steps-replica "
+                    + "run the store, or Replica, under an adversary that controls every step. The scenario node runs the store's production node, "
                     + "with its threads, sockets and files. The scenarios production and production-replica run that node, "
                     + "or a service on Replica, under load with slow hardware and an operator, and check the service level. "
                     + "The scenario zookeeper runs unmodified "

@@ -60,7 +60,7 @@ public final class ScenarioChoice {
     public static PlanSource of(Plan plan) {
         return switch (TestedSystem.of(plan.scenario())) {
             case ZOOKEEPER -> scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
-            case NODE, PRODUCTION, ETCD -> named(plan.scenario());
+            case STEPS, NODE, PRODUCTION, ETCD -> named(plan.scenario());
             case STORE ->
                 Stream.of(Scenario.values())
                         .filter(one -> one.text().equals(plan.scenario()))

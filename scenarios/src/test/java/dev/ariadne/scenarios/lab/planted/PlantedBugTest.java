@@ -86,7 +86,7 @@ class PlantedBugTest {
                 "unknown scenario 'lease'; the scenarios are "
                         + "calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, catastrophe, disk-and-crash, "
                         + "reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites, node, "
-                        + "production, production-replica, zookeeper, etcd, etcd-serializable");
+                        + "production, production-replica, zookeeper, etcd, etcd-serializable, steps, steps-replica");
     }
 
     @Test

@@ -36,6 +36,9 @@ record PlanSections(
         Shrunk shrunk,
         RunResult shown,
         @Nullable String limit) {
+    /** A shrunk script has a few dozen lines. A longer one is easier to read in its file. */
+    private static final int SCRIPT_LINES_MAX = 50;
+
     List<Section> list(Runner runner, Chronicle chronicle, Map<ListedFault, List<String>> notes) {
         List<Section> sections = new ArrayList<>();
         Plan begun = shown.plan().upTo(shown.violation().at());
@@ -66,7 +69,9 @@ record PlanSections(
             sections.add(new Section(
                     Section.Kind.OPERATIONS,
                     heading("operation", begun.operations().size(), operations),
-                    explanation.operationLines(begun)));
+                    runner.hasScriptedPlans()
+                            ? explanation.operationLines(begun, SCRIPT_LINES_MAX)
+                            : explanation.operationLines(begun)));
         }
         int switches = Switches.of(shown.plan()).size();
         if (switches > 1 && !shrunk.isMinimal() && limit != null) {

@@ -110,6 +110,11 @@ public abstract class Runner {
         return true;
     }
 
+    /** Returns whether the operations of a plan are a script of the whole run, so that a reader needs all of them. */
+    public boolean hasScriptedPlans() {
+        return false;
+    }
+
     /** Runs a smaller version of a plan that failed at the given simulated time. Returns null if the run says nothing about that failure. */
     public @Nullable RunResult trial(Plan plan, long failedAt) {
         return run(plan.seed(), plan);
