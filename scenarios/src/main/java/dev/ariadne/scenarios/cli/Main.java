@@ -23,6 +23,7 @@ import dev.ariadne.scenarios.lab.planted.BugsCommand;
 import dev.ariadne.scenarios.lab.planted.CorpusHuntCommand;
 import dev.ariadne.scenarios.lab.planted.HuntCommand;
 import dev.ariadne.scenarios.lab.planted.NeedsCommand;
+import dev.ariadne.scenarios.lab.planted.WarmHuntCommand;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import java.util.List;
@@ -71,6 +72,7 @@ public class Main extends BaseCommand implements Runnable {
             BenchCommand.class,
             PowerLossCommand.class,
             HuntCommand.class,
+            WarmHuntCommand.class,
             CorpusHuntCommand.class,
             NeedsCommand.class,
             DemoCommand.class,

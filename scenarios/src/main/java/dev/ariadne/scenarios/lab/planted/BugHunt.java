@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +51,11 @@ record BugHunt(
     }
 
     /** @throws UsageException if the run fails unexpectedly */
-    PlantedBugResult run(PlantedBug bug, PlantedJvm planted) throws IOException {
+    PlantedBugResult run(PlantedBug bug, Checkout checkout, WarmJvm warm) throws IOException {
         return new PlantedBugResult(
-                bug, seeds(bug), bug.kind() == Kind.LEAK ? leak(bug, planted) : firsts(bug, planted));
+                bug,
+                seeds(bug),
+                bug.kind() == Kind.LEAK ? leak(bug, PlantedJvm.of(bug, checkout)) : firsts(bug, checkout, warm));
     }
 
     /** Plants a bug, and describes the first seed of the corpus that fails. Returns nothing if all seeds pass. */
@@ -70,19 +74,25 @@ record BugHunt(
         return failures.stream().findFirst();
     }
 
-    private List<First> firsts(PlantedBug bug, PlantedJvm planted) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("hunt", bug.scenario().text()));
+    private List<First> firsts(PlantedBug bug, Checkout checkout, WarmJvm warm) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(bug.scenario().text()));
         arguments.addAll(List.of("--ranges", String.valueOf(ranges(bug)), "--seeds", String.valueOf(seeds(bug))));
         if (bug.kind() == Kind.BENIGN && !bug.expected().isEmpty()) {
             arguments.addAll(List.of("--ignore", Joiner.on(',').join(bug.expected())));
         }
         addJobs(arguments);
         List<First> firsts = new ArrayList<>();
-        int exit = planted.run(arguments, line -> {
+        Consumer<String> onLine = line -> {
             if (line.startsWith(HuntCommand.ANSWER)) {
                 firsts.add(First.parse(line.substring(HuntCommand.ANSWER.length())));
             }
-        });
+        };
+        // A machine loads its own copy of the classes, which a swap would not reach.
+        OptionalInt swapped = bug.runsOnMachines() ? OptionalInt.empty() : warm.hunt(bug, arguments, onLine);
+        arguments.add(0, "hunt");
+        int exit = swapped.isPresent()
+                ? swapped.getAsInt()
+                : PlantedJvm.of(bug, checkout).run(arguments, onLine);
         require(exit == 0 && firsts.size() == ranges(bug), bug, exit);
         return firsts;
     }

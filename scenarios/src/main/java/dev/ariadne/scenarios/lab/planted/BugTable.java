@@ -8,12 +8,12 @@ import java.util.Objects;
 
 /** Formats the results of planted bugs for the terminal and for the documentation. */
 final class BugTable {
-    private static final String ROW = "%-34s %-12s %-10s %7s %7s %-20s %s%n";
+    private static final String ROW = "%-34s %-12s %-13s %6s %7s %7s %-20s %s%n";
 
     private BugTable() {}
 
     static void head(PrintWriter out) {
-        out.printf(ROW, "change", "rows", "scenario", "found", "median", "first oracle", "expected oracle");
+        out.printf(ROW, "change", "rows", "scenario", "CPU s", "found", "median", "first oracle", "expected oracle");
     }
 
     static void line(PrintWriter out, PlantedBugResult caught) {
@@ -23,6 +23,7 @@ final class BugTable {
                 bug.name(),
                 Joiner.on(' ').join(bug.rows()),
                 bug.scenario().text(),
+                caught.medianCpuSeconds(),
                 found(caught),
                 caught.median(),
                 Objects.requireNonNullElse(caught.oracle(), "none"),

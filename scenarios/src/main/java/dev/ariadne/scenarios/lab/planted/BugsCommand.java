@@ -8,6 +8,7 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.lab.planted.PlantedBug.Kind;
 import dev.ariadne.scenarios.lab.planted.PlantedBugResult.First;
+import dev.ariadne.scenarios.steps.StepScenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,11 @@ import picocli.CommandLine.Parameters;
             ""
         })
 public final class BugsCommand extends BaseCommand implements Callable<Integer> {
-    @Parameters(arity = "0..*", paramLabel = "NAME", description = "Names of the patches to apply (default: all).")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "NAME",
+            description =
+                    "Names of the patches to apply (default: all, or those whose code the scenario steps or steps-replica runs).")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -104,7 +109,9 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
         } else if (corpus) {
             return runCorpus(checkout, bugs);
         }
-        return markdown ? show(checkout, bugs) : run(checkout, bugs);
+        try (WarmJvm warm = new WarmJvm(checkout)) {
+            return markdown ? show(checkout, bugs) : run(checkout, bugs, warm);
+        }
     }
 
     private List<PlantedBug> choose(List<PlantedBug> all) {
@@ -118,7 +125,9 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
         }
         PlanSource forAll = scenario == null ? null : ScenarioChoice.named(scenario);
         return all.stream()
-                .filter(bug -> names.isEmpty() || names.contains(bug.name()))
+                .filter(bug -> names.isEmpty()
+                        ? !(forAll instanceof StepScenario steps) || bug.suits(steps)
+                        : names.contains(bug.name()))
                 .map(bug -> forAll == null ? bug : bug.in(forAll))
                 .toList();
     }
@@ -170,7 +179,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
 
     // Running the planted bugs.
 
-    private int run(Checkout checkout, List<PlantedBug> bugs) throws IOException {
+    private int run(Checkout checkout, List<PlantedBug> bugs, WarmJvm warm) throws IOException {
         String commit = checkout.commit();
         boolean isChanged = commit.endsWith("-dirty");
         BugResults kept = isChanged ? BugResults.ofChangedTree() : BugResults.of(folder(checkout), commit);
@@ -183,7 +192,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
         for (PlantedBug bug : bugs) {
             try {
                 if (BugHunt.hunts(bug.kind())) {
-                    all.add(run(checkout, bug, kept));
+                    all.add(run(checkout, bug, kept, warm));
                 }
             } catch (UsageException e) {
                 broken++; // Continue with the remaining bugs.
@@ -195,21 +204,20 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
         return broken == 0 && all.stream().allMatch(PlantedBugResult::isAsExpected) ? 0 : 1;
     }
 
-    private PlantedBugResult run(Checkout checkout, PlantedBug bug, BugResults kept) throws IOException {
+    private PlantedBugResult run(Checkout checkout, PlantedBug bug, BugResults kept, WarmJvm warm) throws IOException {
         BugHunt hunt = new BugHunt(ranges, seeds, jobs);
         PlantedBugResult before = kept.find(bug, hunt.seeds(bug), hunt.ranges(bug));
         if (before != null && !savesPlan(bug)) {
             BugTable.line(out(), before);
             return before;
         }
-        PlantedJvm planted = PlantedJvm.of(bug, checkout);
-        PlantedBugResult caught = before == null ? hunt.run(bug, planted) : before;
+        PlantedBugResult caught = before == null ? hunt.run(bug, checkout, warm) : before;
         if (before == null) {
             kept.add(caught);
         }
         BugTable.line(out(), caught);
         if (savesPlan(bug)) {
-            savePlan(caught, planted);
+            savePlan(caught, PlantedJvm.of(bug, checkout));
         }
         return caught;
     }

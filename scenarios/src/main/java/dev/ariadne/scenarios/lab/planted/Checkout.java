@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.UsageException;
+import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.run.Launcher;
 import java.io.File;
 import java.io.IOException;
@@ -13,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source tree from which this program was built, and patched copies of it. This class writes only to the folder
@@ -25,6 +28,8 @@ import javax.tools.ToolProvider;
  * @param root the folder that contains the modules
  */
 public record Checkout(Path root) {
+
+    private static final String CLASSES = "classes";
     /** Returns the checkout from which this class was compiled. */
     public static Checkout ofThisProgram() {
         return new Checkout(Launcher.checkout()
@@ -60,19 +65,50 @@ public record Checkout(Path root) {
      * @throws UsageException if the patch does not apply, or the result does not compile
      */
     List<Path> plant(PlantedBug bug) throws IOException {
-        Path copy = root.resolve("scenarios/target/bugs").resolve(bug.name());
+        List<Path> sources = bug.modules().stream()
+                .map(module -> Path.of(module, "src/main/java"))
+                .toList();
+        Path copy = patchedCopy(bug, sources);
+        List<Path> classes = new ArrayList<>();
+        for (String module : bug.modules()) {
+            String error = compile(copy.resolve(module), classes);
+            Arguments.require(error == null, bug.patch() + " does not compile: " + error);
+            classes.add(copy.resolve(module).resolve(CLASSES));
+        }
+        return classes;
+    }
+
+    /**
+     * Compiles patched copies of only the files that a bug changes.
+     *
+     * @return the class folder, or nothing if the patch adds a file or does not compile in this way
+     * @throws UsageException if the patch does not apply
+     */
+    Optional<Path> plantChangedFiles(PlantedBug bug) throws IOException {
+        List<Path> files = bug.changedFiles();
+        if (!files.stream().allMatch(file -> Files.exists(root.resolve(file)))) {
+            return Optional.empty();
+        }
+        Path copy = patchedCopy(bug, files);
+        return compile(copy, List.of()) == null ? Optional.of(copy.resolve(CLASSES)) : Optional.empty();
+    }
+
+    /** Returns the folder that holds the patched copies. */
+    Path copies() {
+        return root.resolve("scenarios/target/bugs");
+    }
+
+    /** @param sources the files and folders to copy, relative to the root */
+    private Path patchedCopy(PlantedBug bug, List<Path> sources) throws IOException {
+        Path copy = copies().resolve(bug.name());
         if (Files.exists(copy)) {
             MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
         }
-        for (String module : bug.modules()) {
-            copy(Path.of(module, "src/main/java"), copy);
+        for (Path source : sources) {
+            copy(source, copy);
         }
         apply(bug, "--directory=" + root.relativize(copy));
-        List<Path> classes = new ArrayList<>();
-        for (String module : bug.modules()) {
-            classes.add(compile(bug, copy.resolve(module), classes));
-        }
-        return classes;
+        return copy;
     }
 
     private void copy(Path sources, Path to) throws IOException {
@@ -117,28 +153,33 @@ public record Checkout(Path root) {
         }
     }
 
-    private static Path compile(PlantedBug bug, Path module, List<Path> before) throws IOException {
+    /** Compiles all sources in a folder into its subfolder for classes. Returns the first line of the errors, or null. */
+    private static @Nullable String compile(Path folder, List<Path> before) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new UsageException("planting bugs needs a JDK, and this Java has no compiler");
         }
-        Path classes = Files.createDirectories(module.resolve("classes"));
-        List<String> options =
-                List.of("-proc:none", "-nowarn", "-implicit:none", "-cp", classPath(before), "-d", classes.toString());
+        Path classes = Files.createDirectories(folder.resolve(CLASSES));
+        List<String> options = List.of(
+                "--release",
+                "17",
+                "-proc:none",
+                "-nowarn",
+                "-implicit:none",
+                "-cp",
+                classPath(before),
+                "-d",
+                classes.toString());
         StringWriter said = new StringWriter();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
-                Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
+                Stream<Path> files = Files.walk(folder)) {
             List<Path> sources =
                     files.filter(file -> file.toString().endsWith(".java")).toList();
             boolean compiles = compiler.getTask(
                             said, manager, null, options, null, manager.getJavaFileObjectsFromPaths(sources))
                     .call();
-            if (!compiles) {
-                throw new UsageException(bug.patch() + " does not compile: "
-                        + said.toString().lines().findFirst().orElse(""));
-            }
+            return compiles ? null : said.toString().lines().findFirst().orElse("");
         }
-        return classes;
     }
 
     /** Returns the given folders, followed by this program's class path. */

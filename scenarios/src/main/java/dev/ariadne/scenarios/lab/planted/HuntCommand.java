@@ -4,6 +4,8 @@ import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.lab.planted.PlantedBugResult.First;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.run.ScenarioStatistics;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Search;
@@ -53,11 +55,13 @@ public final class HuntCommand extends BaseCommand implements Callable<Integer> 
 
     private First first(Runner runner, long before, ProgressLine progress) {
         First[] first = {First.NONE};
+        long[] cpuMicros = {0};
         Search.ofSeeds(runner, Seeds.range(before + 1, seeds), batches.options().threads(), run -> {
             boolean isFailure =
                     run.failure() != null && !ignored.contains(run.violation().check());
+            cpuMicros[0] += new ScenarioStatistics(run.counts()).get(Count.CPU_MICROS);
             if (isFailure) {
-                first[0] = new First(run.seed() - before, run.violation().check());
+                first[0] = new First(run.seed() - before, run.violation().check(), 1 + cpuMicros[0] / 1_000);
             }
             progress.done(isFailure ? 1 : 0);
             return !isFailure;

@@ -7,6 +7,8 @@ import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
+import dev.ariadne.scenarios.production.ProductionScenario;
+import dev.ariadne.scenarios.steps.StepScenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -126,7 +128,23 @@ record PlantedBug(
 
     /** Returns whether the scenario runs on machines, where a seed costs seconds of CPU time. */
     boolean runsOnMachines() {
-        return !(scenario instanceof Scenario);
+        return !(scenario instanceof Scenario || scenario instanceof StepScenario);
+    }
+
+    /** Returns whether a scenario of the step scheduler runs the same program as this change's own scenario. */
+    boolean suits(StepScenario other) {
+        boolean isOfReplica =
+                scenario == StepScenario.REPLICA || scenario.text().equals(ProductionScenario.REPLICA_NAME);
+        return other == StepScenario.REPLICA ? isOfReplica : !isOfReplica && !runsOnMachines();
+    }
+
+    /** Returns the files that the patch changes, relative to the root of the checkout. */
+    List<Path> changedFiles() throws IOException {
+        return CHANGED.matcher(Files.readString(patch))
+                .results()
+                .map(match -> Path.of(match.group(1)))
+                .distinct()
+                .toList();
     }
 
     boolean hasPlan() {

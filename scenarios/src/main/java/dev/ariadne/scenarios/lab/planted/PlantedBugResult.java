@@ -21,14 +21,19 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
      *
      * @param ordinal the position of its seed within the range, from 1; zero if no seed failed
      * @param oracle the oracle that failed; empty if no seed failed
+     * @param cpuMillis the processor time of the range's runs up to the failure
      */
-    record First(long ordinal, String oracle) {
+    record First(long ordinal, String oracle, long cpuMillis) {
         static final First NONE = new First(0, "");
 
-        /** Returns text such as {@code 17:Recovery}, or {@code -} if no seed failed. */
+        First(long ordinal, String oracle) {
+            this(ordinal, oracle, 0);
+        }
+
+        /** Returns text such as {@code 17:Recovery:850}, or {@code -} if no seed failed. */
         @Override
         public String toString() {
-            return this.equals(NONE) ? "-" : ordinal + ":" + oracle;
+            return this.equals(NONE) ? "-" : ordinal + ":" + oracle + (cpuMillis == 0 ? "" : ":" + cpuMillis);
         }
 
         /** @throws IllegalArgumentException if the text is malformed */
@@ -37,10 +42,11 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
                 return NONE;
             }
             List<String> parts = Splitter.on(':').splitToList(text);
-            if (parts.size() != 2) {
+            if (parts.size() != 2 && parts.size() != 3) {
                 throw new IllegalArgumentException("'" + text + "' is neither '-' nor ORDINAL:ORACLE");
             }
-            return new First(Long.parseLong(parts.get(0)), parts.get(1));
+            return new First(
+                    Long.parseLong(parts.get(0)), parts.get(1), parts.size() == 2 ? 0 : Long.parseLong(parts.get(2)));
         }
 
         boolean isNone() {
@@ -83,6 +89,16 @@ record PlantedBugResult(PlantedBug bug, long seeds, List<First> ranges) {
         return median == Long.MAX_VALUE
                 ? String.format(Locale.ROOT, "> %,d", seeds)
                 : String.format(Locale.ROOT, "%,d", median);
+    }
+
+    /** Returns the median processor time until the first failure of a range, in seconds, or a dash if it is unknown. */
+    String medianCpuSeconds() {
+        List<Long> millis = ranges.stream()
+                .map(first -> first.cpuMillis() == 0 ? Long.MAX_VALUE : first.cpuMillis())
+                .sorted()
+                .toList();
+        long median = millis.get(millis.size() / 2);
+        return median == Long.MAX_VALUE ? "-" : String.format(Locale.ROOT, "%.1f", median / 1e3);
     }
 
     /** Returns the oracle that failed in the most ranges, or null if no oracle failed. */

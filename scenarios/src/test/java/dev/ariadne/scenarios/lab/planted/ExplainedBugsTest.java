@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,33 @@ class ExplainedBugsTest {
                 .collect(Collectors.joining("\n"));
         assertThat(Files.readString(Checkout.ofThisProgram().root().resolve("docs/store-simulation.md")))
                 .contains(shown);
+    }
+
+    @Test
+    void documented_moves_are_those_of_the_real_report() throws Exception {
+        String said;
+        try (PlantedProgram planted = new PlantedProgram("read-ticket-reused")) {
+            said = planted.run("replay", "--plan", planOf("read-ticket-reused"));
+        }
+        String shown = screen(said).stream()
+                .takeWhile(line -> !line.startsWith("Last events"))
+                .map(line -> line.isEmpty() ? "" : "    " + line)
+                .collect(Collectors.joining("\n"));
+        assertThat(shown).contains("ReadQuorum", "time out");
+        assertThat(Files.readString(Checkout.ofThisProgram().root().resolve("docs/store-steps.md")))
+                .contains(shown);
+    }
+
+    /** The benign change runs last, and would fail if a bug had remained in the JVM. */
+    @Test
+    void one_jvm_plants_and_removes_several_bugs() {
+        Git.assumeInstalled();
+        String arguments =
+                "bugs commit-falls vote-not-persisted BN-01-peers-in-reverse --scenario steps --ranges 1 --seeds 8 --jobs 1 --results";
+        Console bugs = Console.run(Stream.concat(Stream.of(arguments.split(" ", -1)), Stream.of(folder.toString()))
+                .toArray(String[]::new));
+
+        assertThat(bugs.out()).contains("2 of 2 bugs found, 1 of 1 benign changes passed");
     }
 
     @Test
