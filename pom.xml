@@ -507,6 +507,7 @@
         <module>sim/servers/mongodb</module>
         <module>sim/integrations/containers</module>
         <module>sim/integrations/spring</module>
+        <module>sim/integrations/requests</module>
         <!-- This module comes last, so that the build ends with the summary of the scenarios. -->
         <module>scenarios</module>
       </modules>

@@ -124,6 +124,7 @@ class ArchitectureTest {
                     "sim.junit",
                     "sim.suite.summary",
                     "sim.suite.advice",
+                    "sim.suite.requests",
                     "sim.suite",
                     "sim.linux.host",
                     "sim.linux.tracer",

@@ -115,6 +115,8 @@ class DocumentedBlocksTest {
                     compatibility.md | .ci/compatibility/behaviour | .ci/nightly
                     seeds-plans-traces.md | ./ariadne prove | SimTestTest
                     what-is-simulated.md | mvn test | RealFileSystemTest
+                    request-races.md | mvn dev.ariadne | by hand
+                    request-races.md | Wrong data | example
                     existing-tests.md | mvn dev.ariadne | .ci/checks/existing-tests
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     database-service.md | mvn package | by hand

@@ -101,7 +101,7 @@ public record Evidence(List<Fact> facts) {
     }
 
     /** Users keep the hash of this text in their repositories, so its format must not change. */
-    private String text() {
+    public String text() {
         return facts.stream().map(fact -> "\n" + fact.kind + "=" + fact.value).collect(Collectors.joining());
     }
 }

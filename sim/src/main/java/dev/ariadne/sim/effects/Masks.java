@@ -121,8 +121,15 @@ final class Masks implements Serializable {
 
     /** Chooses the mask of each column that has none yet. */
     Masks learn(List<TrialGroup> groups) {
+        return learnFromRows(groups.stream()
+                .map(group -> group.trials().stream().map(Trial::newRows).toList())
+                .toList());
+    }
+
+    /** @param groups for each order, the new rows of each of its executions */
+    Masks learnFromRows(List<List<Counts>> groups) {
         ListMultimap<Column, SampleGroup> samples = LinkedListMultimap.create();
-        for (TrialGroup group : groups) {
+        for (List<Counts> group : groups) {
             addSamples(group, samples);
         }
         for (Column column : samples.keySet()) {
@@ -137,11 +144,11 @@ final class Masks implements Serializable {
     }
 
     /** Only the trials with equally many rows in a table are comparable. */
-    private void addSamples(TrialGroup group, ListMultimap<Column, SampleGroup> samples) {
+    private void addSamples(List<Counts> group, ListMultimap<Column, SampleGroup> samples) {
         List<ListMultimap<String, Row>> tablesOfTrials = new ArrayList<>();
-        for (Trial trial : group.trials()) {
+        for (Counts newRows : group) {
             tablesOfTrials.add(Multimaps.index(
-                    trial.newRows().copies().map(varyingNames::generalize).toList(), Row::table));
+                    newRows.copies().map(varyingNames::generalize).toList(), Row::table));
         }
         ListMultimap<String, Row> first = tablesOfTrials.get(0);
         for (String table : first.keySet()) {

@@ -180,7 +180,10 @@ public enum Knob {
     SAVED_FINDING("saved.finding", "The ID of the finding that failed the saved run."),
     SAVED_RANDOM_SEEDS("saved.random-seeds", "The number of random seeds that would probably show the failure again."),
     SAVED_BATCH_RUNS("saved.batch-runs", "The number of runs of the batch that found the failure."),
-    SAVED_RACING_DATA("saved.racing-data", "The variables at which the failure needs a thread switch.");
+    SAVED_RACING_DATA("saved.racing-data", "The variables at which the failure needs a thread switch."),
+    SAVED_CALLS("saved.calls.*", "A call of a test that `-Dsim.all=requests` replays in the run."),
+    SAVED_EXPLORED_CALL("saved.explored-call", "The call whose replays have shown the finding."),
+    SAVED_EXPERIMENT("saved.experiment", "The race or the failure of that call that has shown the finding.");
 
     /** The value of a knob that a plan lacks. */
     public enum Default {

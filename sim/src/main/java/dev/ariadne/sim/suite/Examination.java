@@ -11,6 +11,7 @@ import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
+import dev.ariadne.sim.suite.requests.RequestRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,6 +48,9 @@ final class Examination {
 
     /** All tests in the order of the build, with the conditions of the build. */
     final Setup ofBuild;
+
+    /** The write requests of each process of the first seed. Only {@code -Dsim.all=requests} records them. */
+    final List<RequestRun> surveys = new ArrayList<>();
 
     private final Map<String, Evidence> evidence = new LinkedHashMap<>();
 
@@ -106,7 +110,13 @@ final class Examination {
         while (!remaining.isEmpty()) {
             Setup setup = ofBuild.with(settings.firstProcessOf(remaining));
             String firstGroup = remaining.get(0).group();
-            run(setup, settings.seeds.subList(0, 1), attempts -> {
+            SimulatedTests simulation = new SimulatedTests(setup, null, settings);
+            if (settings.mode == Mode.REQUESTS) {
+                RequestRun survey = new RequestRun(List.of(), any -> false);
+                surveys.add(survey);
+                simulation.recordRequestsTo(survey);
+            }
+            run(simulation, setup, settings.seeds.subList(0, 1), attempts -> {
                 Attempt last = attempts.get(attempts.size() - 1);
                 // A thread of an earlier class may have caused the obstacle, so this class starts again in its own
                 // process.
@@ -322,7 +332,10 @@ final class Examination {
 
     /** Runs seeds until the listener returns false. The listener receives the results of each run. */
     void run(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
-        SimulatedTests simulation = new SimulatedTests(setup, null, settings);
+        run(new SimulatedTests(setup, null, settings), setup, seeds, listener);
+    }
+
+    private void run(SimulatedTests simulation, Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
         simulation.runSeeds(seeds, run -> {
             runs++;
             latestPasses = run instanceof Ended ended

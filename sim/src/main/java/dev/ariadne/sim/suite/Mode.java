@@ -21,7 +21,10 @@ enum Mode {
     REPRODUCE,
 
     /** Runs each test as {@link #FAST} does, and then spends a CPU budget on a {@link FaultSweep}. */
-    FAULTS;
+    FAULTS,
+
+    /** Runs each test as {@link #FAST} does, and then spends a CPU budget on a {@link RequestSearch}. */
+    REQUESTS;
 
     static Mode of(Options options) {
         String value = options.get(SimOption.ALL).orElse("false");
@@ -32,9 +35,11 @@ enum Mode {
             case "hunt" -> HUNT;
             case "reproduce" -> REPRODUCE;
             case "faults" -> FAULTS;
+            case "requests" -> REQUESTS;
             default ->
                 throw new BadSettingException(
-                        "-Dsim.all must be true, fast, hunt, reproduce, faults or false, but is '" + value + "'");
+                        "-Dsim.all must be true, fast, hunt, reproduce, faults, requests or false, but is '" + value
+                                + "'");
         };
     }
 }

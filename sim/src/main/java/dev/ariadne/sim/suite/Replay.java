@@ -23,6 +23,9 @@ final class Replay {
                 .findFirst()
                 .orElse(selected);
         Setup setup = new Setup(order.contains(test) ? order : List.of(test), settings.conditions, settings.intensity);
+        if (settings.mode == Mode.REQUESTS) {
+            return new RequestReplay(setup, settings).run();
+        }
         String plan = settings.mode == Mode.FAULTS
                 ? settings.options.get(SimOption.PLAN).orElse(null)
                 : null;

@@ -8,6 +8,7 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.suite.summary.Advice;
 import dev.ariadne.sim.suite.summary.BuildReport;
 import dev.ariadne.sim.suite.summary.JvmResults;
+import dev.ariadne.sim.suite.summary.RequestResults;
 import dev.ariadne.sim.suite.summary.TestResult;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -45,6 +46,8 @@ public final class Session implements LauncherSessionListener {
     final List<TestResult> results = new ArrayList<>();
 
     final List<Advice> advice = new ArrayList<>();
+
+    final List<RequestResults> requests = new ArrayList<>();
 
     /** The differences between the tests' containers and their images. */
     final Set<String> differences = new TreeSet<>();
@@ -95,7 +98,8 @@ public final class Session implements LauncherSessionListener {
                 results,
                 AnnotatedTestCount.count() - earlierAnnotatedTests,
                 advice,
-                List.copyOf(differences));
+                List.copyOf(differences),
+                requests);
     }
 
     /**
@@ -103,13 +107,28 @@ public final class Session implements LauncherSessionListener {
      * One of several Surefire forks cannot decide it, and receives its classes without discovering them first.
      */
     boolean mustFailForLackOfSimulation() {
-        boolean isOneOfSeveralForks = BuildFolder.ofMaven().isPresent() && discovered.size() == 1;
-        return SimOption.BUILD.value().isEmpty()
-                && !isOneOfSeveralForks
+        return decidesForBuild()
                 && !hasAnnotatedTests
                 && results.stream().noneMatch(result -> result.isSimulated() || result.failsBuild())
                 && BuildFolder.ofMaven().map(JvmResults::allIn).orElse(List.of()).stream()
                         .noneMatch(JvmResults::hasSimulated);
+    }
+
+    /** Like {@link #mustFailForLackOfSimulation}, for a build in which {@code -Dsim.all=requests} has checked no endpoint. */
+    boolean mustFailForLackOfEndpoints() {
+        if (requests.isEmpty()) {
+            return false;
+        }
+        Stream<RequestResults> earlier = BuildFolder.ofMaven().map(JvmResults::allIn).orElse(List.of()).stream()
+                .flatMap(jvm -> jvm.requests().stream());
+        return decidesForBuild()
+                && results.stream().noneMatch(TestResult::failsBuild)
+                && Stream.concat(requests.stream(), earlier).noneMatch(RequestResults::hasChecked);
+    }
+
+    private boolean decidesForBuild() {
+        boolean isOneOfSeveralForks = BuildFolder.ofMaven().isPresent() && discovered.size() == 1;
+        return SimOption.BUILD.value().isEmpty() && !isOneOfSeveralForks;
     }
 
     /** Passes the results to the build tool's integration. Without one, prints the summary of the build's JVMs so far. */
@@ -140,7 +159,12 @@ public final class Session implements LauncherSessionListener {
                         ? BuildReport.writeAll(all, top, top.resolve("target/sim"), isWholeBuild, used.options)
                         : BuildReport.writeAll(
                                 List.of(new JvmResults(
-                                        "", results, all.get(0).annotatedTests(), advice, List.copyOf(differences))),
+                                        "",
+                                        results,
+                                        all.get(0).annotatedTests(),
+                                        advice,
+                                        List.copyOf(differences),
+                                        requests)),
                                 top,
                                 new OutputFolder("").folder(),
                                 false,

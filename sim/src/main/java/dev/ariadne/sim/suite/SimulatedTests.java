@@ -26,6 +26,7 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestProcess;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
@@ -80,6 +81,7 @@ final class SimulatedTests implements SeededTest {
     private final Map<Long, Run> runs = new ConcurrentHashMap<>();
 
     private volatile boolean endsAtDocker;
+    private volatile @Nullable RequestRun requestRun;
     private volatile Schedule.@Nullable ClockListener clockListener;
 
     /** @param target the test whose failure is a failure of the run, or null if the caller reads the results of all tests */
@@ -111,6 +113,8 @@ final class SimulatedTests implements SeededTest {
         line = setup.intensity.addTo(setup.conditions.addTo(line));
         if (faults != null) {
             line = line.with(SimOption.ALL, "faults");
+        } else if (requestRun != null) {
+            line = line.with(SimOption.ALL, "requests");
         }
         if (setup.tests.size() > 1) {
             line = line.with(SimOption.ORDER, TestOrder.write(setup.tests, folder));
@@ -118,6 +122,11 @@ final class SimulatedTests implements SeededTest {
         Map<String, String> all = new LinkedHashMap<>(line.options());
         all.putAll(options);
         return line.format().apply(all);
+    }
+
+    /** Makes the process record its write requests. The simulation must then perform only one run. */
+    void recordRequestsTo(RequestRun run) {
+        requestRun = run;
     }
 
     /** Returns the command that runs the target in this simulation with one more option. */
@@ -205,6 +214,7 @@ final class SimulatedTests implements SeededTest {
         private final Runnable renewTimeLimit = ParallelRuns.timeLimitRenewal();
         final Executions executions =
                 new Executions(setup.tests, this::backgroundActivity, this::isStopped, this::progress);
+        private final Optional<RequestRun> recording = Optional.ofNullable(requestRun);
         private @Nullable Machine machine;
         volatile BooleanSupplier usesDocker = () -> false;
         volatile List<String> differences = List.of();
@@ -243,13 +253,22 @@ final class SimulatedTests implements SeededTest {
             return TestProcess.backgroundActivity(Objects.requireNonNull(machine));
         }
 
-        /** Gives each test the limits, and the chance of holds, that it would have in a run of its own. */
-        private void progress(SelectedTest current) {
+        private void renewLimits() {
             renewTimeLimit.run();
             startNanos = sim.world().now();
             startSteps = sim.world().steps();
             stepsMax = startSteps + Budget.USUAL.events();
             isLate = false;
+        }
+
+        private boolean hasExploredRequests() {
+            return recording.isPresent() && recording.get().isOver();
+        }
+
+        /** Gives each test the limits, and the chance of holds, that it would have in a run of its own. */
+        private void progress(SelectedTest current) {
+            renewLimits();
+            recording.ifPresent(run -> run.setTest(current.key()));
             Execution execution = executions.of(current);
             if (execution.hasEnded) {
                 long waited = startNanos - TestProcess.cpuNanos(Objects.requireNonNull(machine));
@@ -293,8 +312,13 @@ final class SimulatedTests implements SeededTest {
                     host,
                     () -> hasExecutedAll
                             || isPastFailedTarget
+                            || hasExploredRequests()
                             || own.exitStatus().isPresent()
                             || (endsAtDocker && host.usesDocker()));
+            if (hasExploredRequests()) {
+                isOver = true;
+                return;
+            }
             Throwable failure = target == null ? null : executions.of(target).failure;
             if (isPastFailedTarget && failure != null) {
                 isOver = true;
@@ -340,6 +364,7 @@ final class SimulatedTests implements SeededTest {
 
         private void execute(TestMachine host, List<Launchers.Request> requests) throws Exception {
             host.enter();
+            recording.ifPresent(run -> run.enter(host, this::renewLimits));
             Launchers.execute(requests, settings.setUpListeners, settings.parameters, executions);
             if (target != null) {
                 executions.of(target).throwIfFailed();

@@ -31,7 +31,7 @@ public enum SimOption {
             DURATION,
             BATCH,
             "120s 30m",
-            "Limits the CPU time that the JVM spends on each `@SimTest` and its reports. It is also the budget of `hunt`, `reproduce` and `faults`, whose default is five minutes."),
+            "Limits the CPU time that the JVM spends on each `@SimTest` and its reports. It is also the budget of `hunt`, `reproduce`, `faults` and `requests`, whose default is five minutes."),
     ACCEPT(
             "sim.accept",
             FLAG,
@@ -213,7 +213,7 @@ public enum SimOption {
             "sim.all",
             TEXT,
             EXISTING_TESTS,
-            "true fast hunt reproduce faults",
+            "true fast hunt reproduce faults requests",
             "Runs the existing tests on machines, in the given [mode](existing-tests.md#choose-a-mode)."),
 
     PLAIN_JVM(
@@ -221,7 +221,7 @@ public enum SimOption {
             FLAG,
             EXISTING_TESTS,
             "false",
-            "With `false`, the tests that pass on a machine do not also run on a [plain JVM](existing-tests.md#the-plain-jvm). That is the default of `fast` and `faults`."),
+            "With `false`, the tests that pass on a machine do not also run on a [plain JVM](existing-tests.md#the-plain-jvm). That is the default of `fast`, `faults` and `requests`."),
     EXECUTION(
             "sim.execution",
             TEXT,

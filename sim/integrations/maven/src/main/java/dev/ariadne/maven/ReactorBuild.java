@@ -126,8 +126,8 @@ final class ReactorBuild implements InvocationHandler {
             BuildReport.Ending ending =
                     BuildReport.finish(results, top, top.resolve("target/sim"), isWholeBuild, options);
             System.out.print(ending.text());
-            if (!ending.hasSimulated() && !hasFailed) {
-                session.getResult().addException(new MojoFailureException(BuildReport.NOTHING_SIMULATED));
+            if (!ending.lack().isEmpty() && !hasFailed) {
+                session.getResult().addException(new MojoFailureException(ending.lack()));
             }
         } catch (BadSettingException e) {
             session.getResult().addException(new MojoFailureException(e.getMessage()));

@@ -150,6 +150,10 @@ public final class TestMojo extends AbstractMojo {
         oldArtifacts.forEach(
                 (framework, old) -> framework.replace(old, configuration).ifPresent(getLog()::info));
         ContainerSupport.addIfNeeded(project, configuration, self.getVersion());
+        if (ReactorBuild.of(session).options.get(SimOption.ALL).orElse("").equals("requests")
+                && project.getArtifactMap().containsKey("org.springframework:spring-webmvc")) {
+            SurefireConfiguration.addDependency(configuration, "dev.ariadne:ariadne-sim-requests:" + self.getVersion());
+        }
         if (execution.runner() == Runner.FAILSAFE) {
             getLog().info("Failsafe's tests run without the phase pre-integration-test, which may start real servers.");
         }

@@ -3,6 +3,7 @@ package dev.ariadne.sim.engine.finding;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.text.Abbreviation;
@@ -126,6 +127,18 @@ public final class AcceptedFile {
     /** An entry that exists keeps its comment. */
     public void add(Entry entry, String comment) {
         entries.putIfAbsent(entry, Abbreviation.middle(comment.replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
+    }
+
+    /** Returns whether an entry names a finding, exactly or with an asterisk. */
+    public boolean listsFinding(String test, String scope, FindingId id) {
+        return findings().stream()
+                .filter(entry -> entry.test().equals(test) && (entry.scope() == null || scope.equals(entry.scope())))
+                .anyMatch(entry -> entry.id().equals(id) || entry.id().equals(id.withAnyEvidence()));
+    }
+
+    /** Adds a finding without qualifiers. */
+    public void addFinding(String test, String scope, FindingId id, String comment) {
+        addFinding(new AcceptedFinding(test, id, Set.of(), scope), Set.of(), comment);
     }
 
     /** Returns the accepted findings of all tests. */

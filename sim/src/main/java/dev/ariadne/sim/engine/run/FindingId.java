@@ -47,6 +47,11 @@ public record FindingId(String place, String evidence) {
         return of(failure, Evidence::identify);
     }
 
+    /** Returns the ID of a finding that belongs to no statement of a test. The subject takes the place of that statement. */
+    public static FindingId of(String subject, Evidence evidence) {
+        return new FindingId(hash(subject, 6), hash(evidence.text(), 4));
+    }
+
     /** Returns the ID that version 0.6.0 gave a failure. It has the same place, but several bugs may share its wording. */
     public static FindingId ofWording(SeedFailure failure) {
         return of(failure, (thrown, wording) -> wording);

@@ -66,8 +66,11 @@ public final class BuildReport {
         return whole.writeTo(output);
     }
 
-    /** @param text the lines for the console */
-    public record Ending(String text, boolean hasSimulated, boolean hasFailures) {}
+    /**
+     * @param text the lines for the console
+     * @param lack the sentence that fails a build which has checked nothing, or an empty string
+     */
+    public record Ending(String text, boolean hasSimulated, boolean hasFailures, String lack) {}
 
     /** Reports on a build whose test JVMs have saved their results in a temporary folder, and deletes that folder. */
     public static Ending finish(Path results, Path top, Path output, boolean isWholeBuild, Options options) {
@@ -80,6 +83,6 @@ public final class BuildReport {
         Summary summary = new Summary(jvms, List.of());
         String text =
                 options.isReplay() || jvms.isEmpty() ? "" : writeAll(jvms, top, output, isWholeBuild, options) + "\n";
-        return new Ending(text, summary.hasSimulated(), summary.failures() > 0);
+        return new Ending(text, summary.hasSimulated(), summary.failures() > 0, summary.lack());
     }
 }

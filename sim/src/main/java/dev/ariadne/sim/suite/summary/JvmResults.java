@@ -20,9 +20,15 @@ import java.util.stream.Stream;
  * @param annotatedTests the number of tests that ran in the simulator because of their annotations
  * @param advice the results of {@code -Dsim.all=faults}; empty in the other modes
  * @param differences sentences that say how the tests' containers differed from their images
+ * @param requests the results of {@code -Dsim.all=requests}; empty in the other modes
  */
 public record JvmResults(
-        String module, List<TestResult> tests, int annotatedTests, List<Advice> advice, List<String> differences)
+        String module,
+        List<TestResult> tests,
+        int annotatedTests,
+        List<Advice> advice,
+        List<String> differences,
+        List<RequestResults> requests)
         implements Serializable {
     private static final String EXTENSION = ".results";
     private static final ObjectInputFilter OWN_CLASSES =
@@ -32,6 +38,13 @@ public record JvmResults(
         tests = List.copyOf(tests);
         advice = List.copyOf(advice);
         differences = List.copyOf(differences);
+        requests = List.copyOf(requests);
+    }
+
+    /** Creates the results of a mode that checks no requests. */
+    public JvmResults(
+            String module, List<TestResult> tests, int annotatedTests, List<Advice> advice, List<String> differences) {
+        this(module, tests, annotatedTests, advice, differences, List.of());
     }
 
     public void saveIn(Path folder) {

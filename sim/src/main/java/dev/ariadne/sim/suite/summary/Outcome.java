@@ -11,6 +11,7 @@ public enum Outcome {
     CONDITIONS("Time zones, locales and dates: the test fails with some of them", Outcome.FLAKY),
     SEED("Other flaky tests: the test fails on some seeds", Outcome.FLAKY),
     DELAY("Timing assumptions: the test fails if a thread is delayed", Outcome.FLAKY),
+    WRONG_DATA("Wrong data: a request of the test has a finding, and the build is strict", ""),
     NO_VERDICT("No verdict: the test did not pass on a machine, and a plain JVM cannot run it", "no-verdict"),
     NOT_SIMULATED("Not simulated: the test passed on a plain JVM", "not-simulated"),
     SKIPPED("", ""),

@@ -40,6 +40,7 @@ final class Summary {
 
     final List<Stale> stale;
     final AdviceSummary advice;
+    final RequestSummary requests;
     private final List<JvmResults> jvms;
     private final List<Entry> entries = new ArrayList<>();
 
@@ -47,6 +48,7 @@ final class Summary {
         this.jvms = jvms;
         this.stale = stale;
         advice = new AdviceSummary(jvms);
+        requests = new RequestSummary(jvms);
         boolean hasModules = jvms.stream().map(JvmResults::module).distinct().count() > 1;
         jvms.forEach(jvm -> jvm.tests().forEach(test -> entries.add(new Entry(hasModules ? jvm.module() : "", test))));
     }
@@ -69,6 +71,14 @@ final class Summary {
 
     boolean hasSimulated() {
         return jvms.stream().anyMatch(JvmResults::hasSimulated);
+    }
+
+    /** Returns the sentence that fails a build which has checked nothing, or an empty string. */
+    String lack() {
+        if (!hasSimulated()) {
+            return BuildReport.NOTHING_SIMULATED;
+        }
+        return requests.hasCheckedNothing() ? RequestResults.NOTHING_CHECKED : "";
     }
 
     String counts() {
@@ -157,14 +167,14 @@ final class Summary {
                 entry -> text.append("  " + entry.category() + " " + entry.test() + "\n    " + entry.reason() + "\n"));
         text.append(differences().isEmpty() ? "" : DIFFERENCES_HEADING + "\n");
         differences().forEach(sentence -> text.append("  " + sentence + "\n"));
-        return text + advice.text();
+        return text + advice.text() + requests.text();
     }
 
     String json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("format", "ariadne-summary");
         json.put("version", VERSION);
-        json.put("status", failures() == 0 && hasSimulated() ? "passed" : "failed");
+        json.put("status", failures() == 0 && lack().isEmpty() ? "passed" : "failed");
         json.put("simulated", count(TestResult::isSimulated));
         json.put("failures", failures());
         json.put(
@@ -181,6 +191,9 @@ final class Summary {
         json.put("differences", differences());
         if (advice.isPresent()) {
             json.put("advice", advice.json());
+        }
+        if (requests.isPresent()) {
+            json.put("requests", requests.json());
         }
         return JsonText.indented(json);
     }

@@ -59,6 +59,10 @@ final class SummaryPage {
         if (summary.advice.isPresent()) {
             page.advice(summary.advice);
         }
+        if (summary.requests.isPresent()) {
+            page.body.append("<h2>Write requests</h2>\n<pre style=\"overflow-x: auto; font-size: .8rem\">"
+                    + escape(summary.requests.text().strip()) + "</pre>\n");
+        }
         return PAGE.formatted(page.body);
     }
 

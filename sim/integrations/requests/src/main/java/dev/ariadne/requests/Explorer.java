@@ -1,0 +1,285 @@
+package dev.ariadne.requests;
+
+import dev.ariadne.requests.Bench.Care;
+import dev.ariadne.requests.Bench.Result;
+import dev.ariadne.sim.effects.SerialOutcomes;
+import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
+import dev.ariadne.sim.suite.requests.Anomaly;
+import dev.ariadne.sim.suite.requests.Anomaly.Statement;
+import dev.ariadne.sim.suite.requests.CallId;
+import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.Subject;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Chooses the experiments for one call, and compares their rows with those of the serial orders. */
+final class Explorer {
+    /** A request is held at no more than this many of its statements. Each further one costs two races for each partner. */
+    private static final int HOLDS_MAX = 8;
+
+    private static final int FAULTS_MAX = 6;
+
+    /** A call races with this many of the test's other requests, and with this many deletions. Each partner costs about 30 requests. */
+    private static final int PARTNERS_MAX = 3;
+
+    /** Most derived deletions are rejected, and each of those costs only one request. */
+    private static final int CANDIDATES_MAX = 20;
+
+    /** This time passes between two samples of an order, so that a time with whole seconds differs too. */
+    private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(1_100);
+
+    private static final String A = "A alone";
+    private static final String B = "B alone";
+    private static final String A_THEN_B = "A, then B";
+    private static final String B_THEN_A = "B, then A";
+
+    private final CallId id;
+    private final Request request;
+    private final Bench bench;
+    private final Map<List<Request>, List<Result>> samples = new HashMap<>();
+    private final List<Subject> tried = new ArrayList<>();
+    private final List<Anomaly> anomalies = new ArrayList<>();
+    private final Set<String> unstableTables = new TreeSet<>();
+
+    private interface Experiment {
+        Result perform(Care care) throws SQLException, InterruptedException, NotCheckableException;
+    }
+
+    Explorer(CallId id, Request request, Bench bench) {
+        this.id = id;
+        this.request = request;
+        this.bench = bench;
+    }
+
+    /** @param neighbours the other requests of the test, the most promising first */
+    Conclusion explore(List<Request> neighbours) throws SQLException, InterruptedException, NotCheckableException {
+        bench.awaitBackgroundWork(Care.QUICK);
+        bench.start.restoreExactly();
+        for (Result alone : samplesOf(List.of(request))) {
+            requireSuccess(alone, "Its replay ");
+        }
+        Pair copies = new Pair(request, request);
+        copies.requireEffect();
+        copies.race();
+        if (tried.isEmpty()) {
+            throw new NotCheckableException("Its replays do not repeat their statements, so none could be held.");
+        }
+        new Pair(request, request).failBetweenCommits();
+        raceWithSomeOf(neighbours);
+        raceWithSomeOf(request.deletions());
+
+        // State in memory, such as a rate limit, may have rejected the requests of all races.
+        Result control = bench.serial(List.of(request), Care.QUICK);
+        requireSuccess(control, "After several replays, it ");
+        if (copies.outcomes.changedTables(control.tables()).isEmpty()) {
+            throw new NotCheckableException("After several replays, it no longer changes any row.");
+        }
+        return new Conclusion(id, "", tried, anomalies, List.copyOf(unstableTables));
+    }
+
+    private static void requireSuccess(Result result, String opening) throws NotCheckableException {
+        if (!result.first().isAcknowledged()) {
+            throw new NotCheckableException(
+                    opening + result.first().result() + ". It may depend on a servlet filter or on state in memory.");
+        }
+    }
+
+    private void raceWithSomeOf(List<Request> candidates)
+            throws SQLException, InterruptedException, NotCheckableException {
+        Set<String> texts = new HashSet<>(List.of(request.text()));
+        Set<String> endpoints = new HashSet<>();
+        for (Request other : candidates) {
+            if (endpoints.size() == PARTNERS_MAX || texts.size() > CANDIDATES_MAX) {
+                return;
+            }
+            if (!endpoints.contains(other.endpoint()) && texts.add(other.text()) && hasEffect(other)) {
+                endpoints.add(other.endpoint());
+                new Pair(request, other).race();
+            }
+        }
+    }
+
+    private boolean hasEffect(Request other) throws SQLException, InterruptedException, NotCheckableException {
+        Result alone = bench.serial(List.of(other), Care.QUICK);
+        samples.put(List.of(other), new ArrayList<>(List.of(alone)));
+        return alone.first().isAcknowledged() && !alone.first().commits().isEmpty();
+    }
+
+    /** Returns at least two results of an order. The values in which they differ are generated, and the comparison hides them. */
+    private List<Result> samplesOf(List<Request> order)
+            throws SQLException, InterruptedException, NotCheckableException {
+        List<Result> known = samples.computeIfAbsent(order, any -> new ArrayList<>());
+        while (known.size() < 2) {
+            bench.pause(known.isEmpty() ? Duration.ZERO : BETWEEN_SAMPLES);
+            known.add(bench.serial(order, Care.QUICK));
+        }
+        return known;
+    }
+
+    /** Returns the statements before which a request is held. In a long request, those are the first write after a read, and both sides of a commit. */
+    private static List<Integer> holdsOf(List<Statement> all) {
+        return spread(
+                IntStream.range(all.size() > 1 ? 1 : 0, all.size())
+                        .filter(index -> all.size() <= HOLDS_MAX
+                                || all.get(index).commits()
+                                || all.get(index - 1).commits()
+                                || (all.get(index).writes()
+                                        && !all.get(index - 1).writes()))
+                        .boxed()
+                        .toList(),
+                HOLDS_MAX);
+    }
+
+    private static List<Integer> spread(List<Integer> all, int limit) {
+        return all.size() <= limit
+                ? all
+                : IntStream.range(0, limit)
+                        .mapToObj(index -> all.get(index * (all.size() - 1) / (limit - 1)))
+                        .toList();
+    }
+
+    /** The experiments with two requests, which may be the same. */
+    private final class Pair {
+        final SerialOutcomes outcomes = new SerialOutcomes(
+                bench.start.tables(),
+                new SerialOutcomes.Schema(bench.start.isOnH2(), bench.service.hasGeneratedSchema()));
+        private final Request a;
+        private final Request b;
+        private final Map<String, List<Request>> orders = new LinkedHashMap<>();
+        private boolean hasCarefulSamples;
+        private boolean hasQuestion;
+        private boolean hasWrongData;
+
+        Pair(Request a, Request b) throws SQLException, InterruptedException, NotCheckableException {
+            this.a = a;
+            this.b = b;
+            orders.put(A, List.of(a));
+            orders.put(A_THEN_B, List.of(a, b));
+            if (!a.equals(b)) {
+                orders.put(B, List.of(b));
+                orders.put(B_THEN_A, List.of(b, a));
+            }
+            for (Map.Entry<String, List<Request>> order : orders.entrySet()) {
+                samplesOf(order.getValue()).forEach(sample -> outcomes.learn(order.getKey(), sample.tables()));
+            }
+        }
+
+        void requireEffect() throws SQLException, InterruptedException, NotCheckableException {
+            for (Result alone : samplesOf(List.of(a))) {
+                Set<String> changed = outcomes.changedTables(alone.tables());
+                if (changed.isEmpty()) {
+                    throw new NotCheckableException("Its replay changes no row, apart from times and versions.");
+                } else if (outcomes.unstableTables().containsAll(changed)) {
+                    throw new NotCheckableException(
+                            "Equal replays leave different rows in " + String.join(", ", changed) + ".");
+                }
+            }
+        }
+
+        void race() throws SQLException, InterruptedException, NotCheckableException {
+            Subject subject = Subject.race(a.endpoint(), b.endpoint());
+            for (int hold : holdsOf(samplesOf(List.of(a)).get(0).first().statements)) {
+                check(subject, care -> bench.race(a, hold, b, care));
+            }
+            if (!a.equals(b)) {
+                for (int hold : holdsOf(samplesOf(List.of(b)).get(0).first().statements)) {
+                    check(subject, care -> {
+                        Result result = bench.race(b, hold, a, care);
+                        return new Result(List.of(result.executions().get(1), result.first()), result.tables());
+                    });
+                }
+            }
+        }
+
+        /** Fails the first write after each commit. */
+        void failBetweenCommits() throws SQLException, InterruptedException, NotCheckableException {
+            Execution alone = samplesOf(List.of(a)).get(0).first();
+            List<Integer> writes = alone.commits().stream()
+                    .flatMap(commit -> IntStream.range(commit + 1, alone.statements.size())
+                            .filter(index -> alone.statements.get(index).writes())
+                            .limit(1)
+                            .boxed())
+                    .toList();
+            for (int write : spread(writes, FAULTS_MAX)) {
+                check(Subject.fault(a.endpoint()), care -> bench.failAndRetry(a, write, care));
+            }
+        }
+
+        private void check(Subject subject, Experiment experiment)
+                throws SQLException, InterruptedException, NotCheckableException {
+            if (hasWrongData) {
+                return;
+            }
+            Result quick = experiment.perform(Care.QUICK);
+            if (quick.executions().stream().anyMatch(Execution::hasIntervened)) {
+                tried.add(subject);
+            }
+            if (newMismatchOf(quick).isPresent()) {
+                confirm(subject, experiment);
+            }
+            unstableTables.addAll(outcomes.unstableTables());
+        }
+
+        /** Slow background work, or a value that has not varied by chance, can cause a difference in a quick experiment. */
+        private void confirm(Subject subject, Experiment experiment)
+                throws SQLException, InterruptedException, NotCheckableException {
+            if (!hasCarefulSamples) {
+                hasCarefulSamples = true;
+                for (Map.Entry<String, List<Request>> order : orders.entrySet()) {
+                    outcomes.learn(
+                            order.getKey(),
+                            bench.serial(order.getValue(), Care.CAREFUL).tables());
+                }
+            }
+            Result careful = experiment.perform(Care.CAREFUL);
+            Mismatch mismatch = newMismatchOf(careful).orElse(null);
+            if (mismatch != null) {
+                hasQuestion |= mismatch.isQuestion();
+                hasWrongData |= !mismatch.isQuestion();
+                List<Anomaly.Participant> participants = new ArrayList<>();
+                for (Execution each : careful.executions()) {
+                    Request sent = participants.isEmpty() ? a : b;
+                    participants.add(new Anomaly.Participant(sent.text(), each.result(), List.copyOf(each.statements)));
+                }
+                anomalies.add(new Anomaly(subject, mismatch, participants));
+            }
+        }
+
+        private Optional<Mismatch> newMismatchOf(Result result) {
+            List<String> queries = result.first().statements.stream()
+                    .filter(statement -> !statement.writes())
+                    .map(Statement::sql)
+                    .toList();
+            return outcomes.compare(result.tables(), permittedOrders(result.executions()), queries)
+                    .filter(mismatch -> !(hasQuestion && mismatch.isQuestion()));
+        }
+
+        /** A serial order must contain each acknowledged request, and may contain or omit a failed one. */
+        private List<String> permittedOrders(List<Execution> executions) {
+            boolean needsA = executions.get(0).isAcknowledged();
+            boolean needsB = executions.size() > 1 && executions.get(1).isAcknowledged();
+            List<String> permitted = new ArrayList<>();
+            if (!needsB) {
+                permitted.add(A);
+            }
+            if (!needsA) {
+                permitted.add(a.equals(b) ? A : B);
+            }
+            permitted.addAll(a.equals(b) ? List.of(A_THEN_B) : List.of(A_THEN_B, B_THEN_A));
+            if (!needsA && !needsB) {
+                permitted.add(SerialOutcomes.NO_REQUEST);
+            }
+            return permitted;
+        }
+    }
+}

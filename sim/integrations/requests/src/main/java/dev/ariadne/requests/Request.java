@@ -1,0 +1,19 @@
+package dev.ariadne.requests;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** A write request that can be sent again, with its login. */
+public interface Request {
+    /** Returns the method and the pattern of the path, such as {@code POST /orders/{id}/items}. */
+    String endpoint();
+
+    /** Returns the method, the path, the query and the body. Two requests with the same text count as copies. */
+    String text();
+
+    /** Returns a task that sends the request on a new thread, and returns the status of the response. */
+    Callable<Integer> sender();
+
+    /** Returns requests that may delete an entity that this request names, the most probable first. */
+    List<Request> deletions();
+}

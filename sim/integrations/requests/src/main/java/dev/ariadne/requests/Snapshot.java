@@ -1,0 +1,84 @@
+package dev.ariadne.requests;
+
+import dev.ariadne.requests.Database.Rows;
+import dev.ariadne.sim.effects.Table;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of all databases of a service at one moment. */
+final class Snapshot {
+    private final Map<Database, List<Rows>> byDatabase = new LinkedHashMap<>();
+    private @Nullable List<Table> tables;
+
+    Snapshot(List<Database> databases) throws SQLException {
+        for (Database database : databases) {
+            byDatabase.put(database, database.read());
+        }
+    }
+
+    /** Reads the same databases again. */
+    Snapshot readAgain() throws SQLException {
+        return new Snapshot(List.copyOf(byDatabase.keySet()));
+    }
+
+    /** Makes the databases contain the rows of this snapshot. */
+    void restore() throws SQLException {
+        for (Map.Entry<Database, List<Rows>> entry : byDatabase.entrySet()) {
+            entry.getKey().restore(entry.getValue(), entry.getKey().read());
+        }
+    }
+
+    /** Like {@link #restore}, but also checks the result. A trigger, for example, can change a restored row. */
+    void restoreExactly() throws SQLException, NotCheckableException {
+        restore();
+        List<Rows> actual = readAgain().rows();
+        List<Rows> wanted = rows();
+        for (int index = 0; index < wanted.size(); index++) {
+            if (!wanted.get(index).isSameAs(actual.get(index))) {
+                throw new NotCheckableException(
+                        "The rows of " + wanted.get(index).table().name() + " cannot be restored exactly.");
+            }
+        }
+    }
+
+    boolean isOnH2() {
+        return byDatabase.keySet().stream().anyMatch(database -> database.dialect == Dialect.H2);
+    }
+
+    private List<Rows> rows() {
+        return byDatabase.values().stream().flatMap(List::stream).toList();
+    }
+
+    List<Table> tables() {
+        if (tables == null) {
+            tables = rows().stream().map(Snapshot::asTable).toList();
+        }
+        return tables;
+    }
+
+    /** Like {@link #tables}, but shares the tables that have not changed since an earlier snapshot, so that the comparison can skip them. */
+    List<Table> tablesSince(Snapshot earlier) {
+        List<Rows> old = earlier.rows();
+        List<Table> all = new ArrayList<>();
+        for (Rows rows : rows()) {
+            all.add(rows.isSameAs(old.get(all.size())) ? earlier.tables().get(all.size()) : asTable(rows));
+        }
+        return all;
+    }
+
+    private static Table asTable(Rows rows) {
+        List<Map<String, @Nullable Object>> named = new ArrayList<>();
+        for (List<@Nullable Object> row : rows.values()) {
+            Map<String, @Nullable Object> cells = new LinkedHashMap<>();
+            for (int index = 0; index < row.size(); index++) {
+                cells.put(rows.table().columns().get(index).name(), row.get(index));
+            }
+            named.add(cells);
+        }
+        return Table.of(rows.table().name(), named).withForeignKeys(rows.table().foreignKeys());
+    }
+}

@@ -1,0 +1,21 @@
+/**
+ * Replays the write requests of existing tests against each other, for {@code -Dsim.all=requests}. These classes belong to the test's program, so
+ * their threads, clocks and connections are simulated. They know JDBC, but no web framework.
+ *
+ * <ol>
+ *   <li>The hook of a framework implements {@link dev.ariadne.requests.Service} and {@link dev.ariadne.requests.Request}. It passes each connection
+ *       through {@link dev.ariadne.requests.TracedConnection}, and each write request through a {@link dev.ariadne.requests.Recorder}.
+ *   <li>The recorder saves the rows before each call that the search has selected. At the end of the test, it starts an {@code Explorer} for that call.
+ *   <li>The explorer restores the rows before each experiment. It learns the results of the serial orders, and then holds one request at a statement
+ *       while another one runs, or fails a request between its commits. The check of effects compares the rows.
+ * </ol>
+ *
+ * <p>Sequences are not restored, because the service may have reserved their values in memory. Generated keys therefore differ between two equal
+ * runs, which is also how the comparison recognizes them.
+ */
+@Internal
+@NullMarked
+package dev.ariadne.requests;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package dev.ariadne.requests.spring;
+
+import dev.ariadne.requests.Request;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpSession;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.HandlerMapping;
+
+/** A request as a controller has received it. A replay bypasses the servlet filters, so it carries over their results. */
+final class MvcRequest implements Request {
+    private static final OptionalClass SECURITY =
+            new OptionalClass("org.springframework.security.core.context.SecurityContextHolder");
+    private static final OptionalClass SECURITY_CONTEXT =
+            new OptionalClass("org.springframework.security.core.context.SecurityContext");
+
+    /** Matches the attributes that belong to one dispatch. The other attributes come from the application's filters. */
+    private static final Pattern OF_DISPATCH =
+            Pattern.compile("(org\\.(springframework|apache|eclipse)|jakarta|io\\.undertow)\\..*");
+
+    private final String endpoint;
+    private final MvcEndpoints endpoints;
+
+    /** This request is only copied, and never dispatched. */
+    private final MockHttpServletRequest template;
+
+    private final Map<String, String> variables;
+    private final Optional<Object> securityContext;
+
+    private MvcRequest(
+            String endpoint,
+            MvcEndpoints endpoints,
+            MockHttpServletRequest template,
+            Map<String, String> variables,
+            Optional<Object> securityContext) {
+        this.endpoint = endpoint;
+        this.endpoints = endpoints;
+        this.template = template;
+        this.variables = variables;
+        this.securityContext = securityContext;
+    }
+
+    /** Consumes the body of a request. */
+    static MvcRequest of(HttpServletRequest request, String endpoint, MvcEndpoints endpoints) throws IOException {
+        MockHttpServletRequest template = copyOf(request, header -> true); // this parses the body of a form
+        template.setContent(request.getInputStream().readAllBytes());
+        Map<String, String> variables = new LinkedHashMap<>();
+        if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> found) {
+            found.forEach((name, value) -> variables.put(name.toString(), value.toString()));
+        }
+        return new MvcRequest(endpoint, endpoints, template, variables, copyOfSecurityContext());
+    }
+
+    /** The test may later put another login into the same context. */
+    private static Optional<Object> copyOfSecurityContext() {
+        Optional<Object> login =
+                SECURITY.callStatic("getContext").flatMap(own -> SECURITY_CONTEXT.call(own, "getAuthentication"));
+        return login.flatMap(authentication -> {
+            Optional<Object> copy = SECURITY.callStatic("createEmptyContext");
+            copy.ifPresent(context -> SECURITY_CONTEXT.call(context, "setAuthentication", authentication));
+            return copy;
+        });
+    }
+
+    private static MockHttpServletRequest copyOf(HttpServletRequest request, Predicate<String> keepsHeader) {
+        MockHttpServletRequest copy =
+                new MockHttpServletRequest(request.getServletContext(), request.getMethod(), request.getRequestURI());
+        copy.setScheme(request.getScheme());
+        copy.setServerName(request.getServerName());
+        copy.setServerPort(request.getServerPort());
+        copy.setRemoteAddr(request.getRemoteAddr());
+        copy.setContextPath(request.getContextPath());
+        copy.setServletPath(request.getServletPath());
+        copy.setPathInfo(request.getPathInfo());
+        copy.setQueryString(request.getQueryString());
+        copy.setParameters(request.getParameterMap());
+        copy.setUserPrincipal(request.getUserPrincipal());
+        copy.setCookies(Objects.requireNonNullElse(request.getCookies(), new Cookie[0]));
+        for (String name : Collections.list(request.getHeaderNames())) {
+            if (keepsHeader.test(name) && !name.equalsIgnoreCase("Cookie")) {
+                Collections.list(request.getHeaders(name)).forEach(value -> copy.addHeader(name, value));
+            }
+        }
+        copy.setCharacterEncoding(request.getCharacterEncoding());
+        Collections.list(request.getAttributeNames()).stream()
+                .filter(OF_DISPATCH.asMatchPredicate().negate())
+                .forEach(name -> copy.setAttribute(name, request.getAttribute(name)));
+        HttpSession session = request.getSession(false);
+        if (session != null) {
+            HttpSession own = Objects.requireNonNull(copy.getSession());
+            Collections.list(session.getAttributeNames())
+                    .forEach(name -> own.setAttribute(name, session.getAttribute(name)));
+        }
+        return copy;
+    }
+
+    byte[] body() {
+        return Objects.requireNonNullElse(template.getContentAsByteArray(), new byte[0]);
+    }
+
+    @Override
+    public String endpoint() {
+        return endpoint;
+    }
+
+    @Override
+    public String text() {
+        List<String> parameters = new ArrayList<>();
+        template.getParameterMap().forEach((name, values) -> parameters.add(name + "=" + String.join(",", values)));
+        return (template.getMethod() + " " + template.getRequestURI()
+                        + (parameters.isEmpty() ? "" : "?" + String.join("&", parameters)) + " "
+                        + new String(body(), StandardCharsets.UTF_8))
+                .strip();
+    }
+
+    @Override
+    public Callable<Integer> sender() {
+        DispatcherServlet dispatcher = endpoints.dispatcher();
+        MockHttpServletRequest request = copyOf(template, header -> true);
+        request.setContent(body());
+        return () -> {
+            securityContext.ifPresent(context -> SECURITY.callStatic("setContext", context));
+            MockHttpServletResponse response = new MockHttpServletResponse();
+            dispatcher.service(request, response);
+            return response.getStatus();
+        };
+    }
+
+    @Override
+    public List<Request> deletions() {
+        List<Request> requests = new ArrayList<>();
+        for (Deletions.Deletion deletion : new Deletions(endpoint, variables, text()).among(endpoints.handlers())) {
+            MockHttpServletRequest request = copyOf(template, header -> !header.matches("(?i)content-.*|accept"));
+            request.setMethod("DELETE");
+            if (template.getPathInfo() == null && !template.getServletPath().isEmpty()) {
+                request.setServletPath(deletion.path());
+                request.setRequestURI(template.getContextPath() + deletion.path());
+            } else {
+                request.setPathInfo(deletion.path());
+                request.setRequestURI(template.getContextPath() + template.getServletPath() + deletion.path());
+            }
+            deletion.requiredTexts().stream()
+                    .filter(name -> request.getParameter(name) == null)
+                    .forEach(name -> request.setParameter(name, "test"));
+            requests.add(new MvcRequest(deletion.endpoint(), endpoints, request, Map.of(), securityContext));
+        }
+        return requests;
+    }
+}

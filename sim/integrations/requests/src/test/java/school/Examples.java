@@ -1,0 +1,113 @@
+package school;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.junit.jupiter.web.SpringJUnitWebConfig;
+import org.springframework.test.web.servlet.RequestBuilder;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.context.WebApplicationContext;
+
+/** Ordinary tests of the {@link School}. */
+final class Examples {
+    private Examples() {}
+
+    @SpringJUnitWebConfig(School.class)
+    abstract static class Base {
+        @Autowired
+        WebApplicationContext context;
+
+        @Autowired
+        JdbcTemplate jdbc;
+
+        int send(RequestBuilder request) throws Exception {
+            return MockMvcBuilders.webAppContextSetup(context)
+                    .build()
+                    .perform(request)
+                    .andReturn()
+                    .getResponse()
+                    .getStatus();
+        }
+
+        @BeforeEach
+        void createTables() {
+            jdbc.execute("""
+                    drop table if exists note, lesson, course, seat, fee, receipt;
+                    create table course (id int primary key, points int);
+                    create table lesson (id int generated always as identity primary key, course int);
+                    create table note (id int generated always as identity primary key, course int references course,
+                        token uuid, written timestamp with time zone, details json, picture blob, pages int array);
+                    create table seat (student varchar primary key);
+                    create table fee (paid boolean);
+                    create table receipt (cents int);
+                    insert into course values (1, 0);
+                    insert into fee values (false);
+                    """);
+        }
+    }
+
+    static class Points extends Base {
+        @Test
+        void adds() throws Exception {
+            assertThat(send(post("/points/1"))).isEqualTo(200);
+        }
+    }
+
+    static class All extends Points {
+        @Test
+        void addsAgain() throws Exception {
+            send(post("/points/1"));
+        }
+
+        @Test
+        void fillsSeats() throws Exception {
+            send(post("/seats").content("Ann"));
+            send(post("/seats").content("Bob"));
+            assertThat(send(post("/seats").content("Cy"))).isEqualTo(409);
+        }
+
+        @Test
+        void addsLesson() throws Exception {
+            send(post("/courses/1/lessons"));
+        }
+
+        @Test
+        void addsNotes() throws Exception {
+            send(post("/courses/1/notes"));
+        }
+
+        @Test
+        @Transactional
+        void deletes() throws Exception {
+            send(delete("/courses/1"));
+        }
+
+        @Test
+        void pays() throws Exception {
+            send(post("/payment"));
+        }
+
+        @Test
+        void opens() throws Exception {
+            send(post("/opening"));
+        }
+    }
+
+    static class InMemory extends Base {
+        @Test
+        void takesTicket() throws Exception {
+            send(post("/tickets"));
+        }
+
+        @Test
+        void votes() throws Exception {
+            send(post("/votes"));
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package school;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.ariadne.sim.engine.settings.BuildTool;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.h2.tools.Server;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+@Tag("live")
+class RequestsModeTest {
+    @AfterEach
+    void clearProperties() {
+        List.of("school.url", "school.locks", "sim.top").forEach(System::clearProperty);
+    }
+
+    /** Runs a class as a build tool would, and returns the messages of its failures. */
+    private static List<String> run(Class<?> tests, String... options) {
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectClass(tests))
+                .configurationParameter("sim.all", "requests");
+        for (String option : options) {
+            request.configurationParameter(option.replaceFirst("=.*", ""), option.replaceFirst(".*?=", ""));
+        }
+        SummaryGeneratingListener results = new SummaryGeneratingListener();
+        PrintStream out = System.out;
+        System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        try {
+            LauncherFactory.create().execute(request.build(), results);
+        } finally {
+            System.setOut(out);
+        }
+        return results.getSummary().getFailures().stream()
+                .map(failure -> failure.getException().getMessage())
+                .toList();
+    }
+
+    private static String summary() throws IOException {
+        return Files.readString(Path.of("target/sim/summary.txt"));
+    }
+
+    private static String find(String regex, String text) {
+        Matcher matcher = Pattern.compile(regex).matcher(text);
+        assertThat(matcher.find()).as("%s in %s", regex, text).isTrue();
+        return matcher.group(1);
+    }
+
+    private static String[] optionsOf(String label, String report) {
+        return Pattern.compile("-D(sim\\.[^\\s']+)")
+                .matcher(find(label + ": (.*)", report))
+                .results()
+                .map(option -> option.group(1))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void each_bug_is_one_finding_and_each_endpoint_is_listed() throws IOException {
+        assertThat(run(Examples.All.class)).isEmpty();
+
+        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
+                .containsExactlyInAnyOrder(
+                        "Wrong data: a race of two requests POST /points/{course} leaves wrong values in course.",
+                        "Wrong data: a race of two requests POST /seats leaves extra rows in seat.",
+                        "Wrong data: a race of DELETE /courses/{id} and POST /courses/{id}/lessons leaves extra rows in lesson.",
+                        "Wrong data: a failure between the commits of POST /payment leaves too few rows in receipt.");
+        assertThat(summary().replaceAll("(?s).*\nChecked\n", "").replaceAll(", \\d+ experiments?", ""))
+                .isEqualTo("""
+                          POST /courses/{id}/lessons (1 of 1 call)
+                          POST /courses/{id}/notes (1 of 1 call)
+                          POST /opening (1 of 1 call)
+                          POST /payment (1 of 1 call)
+                          POST /points/{course} (2 of 2 calls)
+                          POST /seats (2 of 2 calls)
+                        Not checked: Its test rolls back its transaction.
+                          DELETE /courses/{id}
+                        Not checked: No simulated test calls it through its application context.
+                          POST /tickets
+                          POST /votes
+                        Ariadne checked 6 of 9 write endpoints: 4 findings and 0 questions.
+                        """);
+    }
+
+    @Test
+    void fixed_service_passes_a_strict_build() throws IOException {
+        System.setProperty("school.locks", "true");
+
+        assertThat(run(Examples.All.class, "sim.strict=true")).isEmpty();
+        assertThat(summary()).contains("Ariadne checked 6 of 9 write endpoints: 0 findings and 0 questions.");
+    }
+
+    @Test
+    void finding_fails_a_strict_build_and_replays_until_it_is_fixed() {
+        String report = run(Examples.Points.class, "sim.strict=true").get(0);
+        assertThat(report).containsPattern("course.points +2 +1");
+
+        assertThat(run(Examples.Points.class, optionsOf("Replay", report)))
+                .singleElement()
+                .asString()
+                .contains(find("(Finding .* hash \\w+)", report));
+        assertThat(run(Examples.Points.class, optionsOf("Verify", report)))
+                .singleElement()
+                .asString()
+                .startsWith("The fix is not verified, because the same finding occurs.");
+
+        System.setProperty("school.locks", "true");
+        assertThat(run(Examples.Points.class, optionsOf("Verify", report))).isEmpty();
+        assertThat(run(Examples.InMemory.class, optionsOf("Verify", report)))
+                .isNotEmpty()
+                .allMatch(message -> message.contains("POST /points/{course} has not been checked"));
+    }
+
+    @Test
+    void accepted_finding_passes_a_strict_build(@TempDir Path top) throws IOException {
+        System.setProperty("sim.top", top.toString());
+        assertThat(BuildTool.top()).isEqualTo(top);
+
+        assertThat(run(Examples.Points.class, "sim.accept=true")).isEmpty();
+
+        assertThat(top.resolve("ariadne-accepted.txt"))
+                .content()
+                .containsPattern("(?m)^finding requests \\w{6}-\\w{4} ");
+        assertThat(run(Examples.Points.class, "sim.strict=true")).isEmpty();
+        assertThat(summary()).contains("accepted in ariadne-accepted.txt", "0 findings");
+    }
+
+    @Test
+    void request_that_stops_succeeding_is_not_checked_and_the_build_fails() throws IOException {
+        assertThat(run(Examples.InMemory.class)).singleElement().asString().contains("checked no write endpoint");
+
+        assertThat(summary())
+                .containsPattern("Not checked: Its replay returns 409.*\n  POST /tickets")
+                .containsPattern("Not checked: After several replays, it returns 409.*\n  POST /votes");
+    }
+
+    private static void createWitness(String url) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("create table course (points int); insert into course values (77)");
+        }
+    }
+
+    @Test
+    void database_server_outside_the_simulation_is_never_reached() throws Exception {
+        String real = "jdbc:h2:mem:outside;DB_CLOSE_DELAY=-1";
+        createWitness(real);
+        Server server = Server.createTcpServer("-tcpPort", "0").start();
+        try (Connection connection = DriverManager.getConnection(real);
+                Statement statement = connection.createStatement()) {
+            System.setProperty("school.url", "jdbc:h2:tcp://localhost:" + server.getPort() + "/mem:outside");
+
+            assertThat(run(Examples.Points.class)).isNotEmpty();
+
+            try (ResultSet rows = statement.executeQuery("select points from course")) {
+                assertThat(rows.next()).isTrue();
+                assertThat(rows.getInt(1)).isEqualTo(77);
+            }
+        } finally {
+            server.stop();
+        }
+        assertThat(summary()).containsPattern("Tests that are not checked.*\n  school.Examples.Points#adds");
+    }
+
+    @Test
+    void test_with_a_real_database_file_in_the_project_is_not_checked() throws Exception {
+        Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "database");
+        String url = "jdbc:h2:file:" + folder.resolve("school");
+        createWitness(url);
+        System.setProperty("school.url", url);
+
+        assertThat(run(Examples.Points.class)).isNotEmpty();
+
+        assertThat(summary())
+                .contains("Passed on a plain JVM: 1", "Ariadne checked 0 of 9")
+                .containsPattern("Tests that are not checked.*\n  school.Examples.Points#adds");
+    }
+
+    @Test
+    void machine_has_its_own_database_in_place_of_a_file_outside_the_project(@TempDir Path folder) throws Exception {
+        String url = "jdbc:h2:file:" + folder.resolve("school");
+        createWitness(url);
+        byte[] before = Files.readAllBytes(folder.resolve("school.mv.db"));
+        System.setProperty("school.url", url + ";DB_CLOSE_DELAY=-1");
+
+        assertThat(run(Examples.Points.class)).isEmpty();
+
+        assertThat(summary()).contains("Ariadne checked 1 of 9 write endpoints: 1 finding");
+        assertThat(folder.resolve("school.mv.db")).hasBinaryContent(before);
+    }
+
+    @Test
+    void plain_jvm_replays_nothing() throws SQLException {
+        String url = "jdbc:h2:mem:plain;DB_CLOSE_DELAY=-1;QUERY_STATISTICS=TRUE";
+        System.setProperty("school.url", url);
+
+        assertThat(run(Examples.Points.class, "sim.all=false")).isEmpty();
+
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet updates =
+                        statement.executeQuery("select execution_count from information_schema.query_statistics"
+                                + " where sql_statement like 'update course%'")) {
+            assertThat(updates.next()).isTrue();
+            assertThat(updates.getInt(1)).isOne();
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.observe.WrongData;
+import dev.ariadne.sim.thread.SimThread;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the rule of the check of effects to requests that can be repeated from the same rows. All changes then belong to those requests, so no row
+ * needs an owner. The comparison takes no simulated time.
+ */
+@Internal
+public final class SerialOutcomes {
+    /** The name of the order that leaves the rows unchanged. */
+    public static final String NO_REQUEST = "no request";
+
+    private static final int DIFFERENCES_SHOWN = 12;
+
+    private final List<Table> start;
+    private final Schema schema;
+
+    /** The changes of each sample of each order. A changed row counts negatively with its old values, and positively with its new ones. */
+    private final Map<String, List<Counts>> samples = new LinkedHashMap<>();
+
+    /** Null until a comparison needs the masks of the current samples. */
+    private @Nullable Masks masks;
+
+    /**
+     * The differences between the database of a test and that of production.
+     *
+     * @param isOfH2 H2 does not lock the parent of a new row, so a race can violate a foreign key there
+     * @param isGenerated a generated schema often lacks unique constraints
+     */
+    public record Schema(boolean isOfH2, boolean isGenerated) {}
+
+    /** @param check either wrong or doubtful data */
+    public record Mismatch(GenericCheck check, Difference difference) {
+        public boolean isQuestion() {
+            return check == GenericCheck.DOUBTFUL_DATA;
+        }
+    }
+
+    private record Candidate(String order, RowDiff diff) {}
+
+    /** @param start every later list must have the same tables in the same order */
+    public SerialOutcomes(List<Table> start, Schema schema) {
+        this.start = start;
+        this.schema = schema;
+    }
+
+    /** Adds the rows that a serial order has left. Each order needs two samples, so that its generated values differ. */
+    public void learn(String order, List<Table> end) {
+        SimThread.simulate(() -> {
+            samples.computeIfAbsent(order, any -> new ArrayList<>()).add(changesOf(end));
+            masks = null;
+        });
+    }
+
+    /** Returns the tables whose compared values differ from the start. */
+    public Set<String> changedTables(List<Table> end) {
+        return SimThread.simulate(() -> changesOf(end).map(masks()::apply).tables());
+    }
+
+    /** Returns the tables that are not compared, because no mask makes the samples of an order agree. */
+    public Set<String> unstableTables() {
+        return SimThread.simulate(this::findUnstableTables);
+    }
+
+    /**
+     * Returns the difference from the closest of the permitted orders, or nothing if the rows are right.
+     *
+     * @param queries the queries of the first request, whose conditions suggest the columns of a missing constraint
+     */
+    public Optional<Mismatch> compare(List<Table> end, List<String> permitted, List<String> queries) {
+        return SimThread.simulate(() -> {
+            Set<String> unstable = findUnstableTables();
+            Counts actual = changesOf(end).map(masks()::apply).filter(row -> !unstable.contains(row.table()));
+            if (actual.isEmpty() && permitted.contains(NO_REQUEST)) {
+                return Optional.empty();
+            }
+            // A partial write is easier to understand as the rows that it lacks, so the report never compares with the
+            // start.
+            Candidate closest = permitted.stream()
+                    .flatMap(order -> samples.getOrDefault(order, List.of()).stream()
+                            .map(sample -> sample.map(masks()::apply).filter(row -> !unstable.contains(row.table())))
+                            .map(expected -> new Candidate(order, diff(expected, actual))))
+                    .min(Comparator.comparingInt(candidate -> candidate.diff.distance()))
+                    .orElseThrow();
+            if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > countOrphans(start))) {
+                return Optional.empty();
+            }
+            return Optional.of(mismatchOf(closest, doubtAbout(closest.diff, end, queries)));
+        });
+    }
+
+    private Masks masks() {
+        if (masks == null) {
+            masks = new Masks()
+                    .learnFromRows(samples.values().stream()
+                            .map(group -> group.stream().map(Counts::positive).toList())
+                            .toList());
+        }
+        return masks;
+    }
+
+    private Set<String> findUnstableTables() {
+        Set<String> tables = new TreeSet<>();
+        for (List<Counts> group : samples.values()) {
+            group.forEach(sample ->
+                    tables.addAll(sample.minus(group.get(0)).map(masks()::apply).tables()));
+        }
+        return tables;
+    }
+
+    private Counts changesOf(List<Table> end) {
+        Counts changes = Counts.NONE;
+        for (int index = 0; index < start.size(); index++) {
+            Table table = end.get(index);
+            if (!table.equals(start.get(index))) {
+                Multiset<Map<String, String>> before =
+                        LinkedHashMultiset.create(start.get(index).rows());
+                Multiset<Map<String, String>> after = LinkedHashMultiset.create(table.rows());
+                changes = changes.plus(countsOf(table, Multisets.difference(after, before)))
+                        .minus(countsOf(table, Multisets.difference(before, after)));
+            }
+        }
+        return changes;
+    }
+
+    private static Counts countsOf(Table table, Multiset<Map<String, String>> rows) {
+        return Counts.of(rows.stream()
+                .map(row ->
+                        Row.whole(table.name(), new StoredRow(table.name(), table, row, any -> false, null).cells)));
+    }
+
+    /** Adds the old rows that either side has changed or deleted, so that both sides are rows that exist. */
+    private static RowDiff diff(Counts expected, Counts actual) {
+        Counts old =
+                expected.times(-1).combine(actual.times(-1), BigDecimal::max).positive();
+        return new RowDiff(expected.plus(old), actual.plus(old));
+    }
+
+    /** Counts the rows that violate a declared foreign key. */
+    private static long countOrphans(List<Table> tables) {
+        Map<String, Table> byName = new LinkedHashMap<>();
+        tables.forEach(table -> byName.put(table.name(), table));
+        ForeignKeys keys = new ForeignKeys(byName);
+        long orphans = 0;
+        for (Table table : tables) {
+            for (Map<String, String> row : table.rows()) {
+                Set<List<String>> resolved =
+                        keys.linksOf(table, row, ForeignKeys.Parent::table).keySet();
+                orphans += table.foreignKeys.stream()
+                        .filter(key -> row.keySet().containsAll(key.columns()) && !resolved.contains(key.columns()))
+                        .count();
+            }
+        }
+        return orphans;
+    }
+
+    /** Says when a difference is harmless and when it is a bug. Returns nothing if it is certainly a bug. */
+    private Optional<String> doubtAbout(RowDiff diff, List<Table> end, List<String> queries) {
+        if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);
+        if (extra.stream().allMatch(Vocabulary::isLog)) {
+            return Optional.of(
+                    "This is harmless if the table logs attempts. It is a bug if each row must stand for one change.");
+        } else if (!schema.isGenerated) {
+            return Optional.empty();
+        }
+        List<MissingConstraint> constraints = new ArrayList<>();
+        for (int index = 0; index < start.size(); index++) {
+            Table table = end.get(index);
+            if (extra.contains(table.name()) && !Vocabulary.isLog(table.name())) {
+                Counts old =
+                        countsOf(table, HashMultiset.create(start.get(index).rows()));
+                Counts actual = countsOf(table, LinkedHashMultiset.create(table.rows()));
+                Stream<Counts> legal = Stream.concat(
+                                Stream.of(Counts.NONE),
+                                samples.values().stream().flatMap(List::stream))
+                        .map(changes ->
+                                old.plus(changes.filter(row -> row.table().equals(table.name()))));
+                MissingConstraint.find(actual, actual.minus(old).positive(), legal.toList(), queries)
+                        .ifPresent(constraints::add);
+            }
+        }
+        return constraints.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "The schema of this test is generated. This is harmless if the production schema has the constraint "
+                                + MissingConstraint.describe(constraints) + ". Otherwise, it is a bug.");
+    }
+
+    private static Mismatch mismatchOf(Candidate closest, Optional<String> doubt) {
+        RowDiff diff = closest.diff;
+        List<String> introduction =
+                List.of("No serial order leaves these rows. The closest one is: " + closest.order + ".");
+        List<String> remarks = doubt.stream().toList();
+        List<String> lines = new ArrayList<>(introduction);
+        diff.sideBySide("expected", "actual").stream()
+                .limit(1 + DIFFERENCES_SHOWN)
+                .forEach(lines::add);
+        if (diff.lines.size() > DIFFERENCES_SHOWN) {
+            lines.add("  and " + (diff.lines.size() - DIFFERENCES_SHOWN) + " more");
+        }
+        lines.addAll(remarks);
+        WrongData data = new WrongData(
+                String.join("\n", lines),
+                List.copyOf(diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),
+                List.copyOf(diff.tables(RowDiff.Kind.MISSING)),
+                List.of(),
+                List.of(),
+                0,
+                new WrongData.Parts(introduction, diff.changes(), remarks));
+        return new Mismatch(
+                doubt.isPresent() ? GenericCheck.DOUBTFUL_DATA : GenericCheck.WRONG_DATA,
+                new Difference(0, diff.summary(), diff.evidence(), data));
+    }
+}

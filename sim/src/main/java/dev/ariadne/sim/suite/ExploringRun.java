@@ -1,0 +1,107 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.SavedPlans;
+import dev.ariadne.sim.engine.settings.ReplayLine;
+import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.suite.advice.ProjectCode;
+import dev.ariadne.sim.suite.requests.Anomaly;
+import dev.ariadne.sim.suite.requests.AnomalyReport;
+import dev.ariadne.sim.suite.requests.CallId;
+import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.summary.RequestResults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A run of tests that has explored some of their calls. The results of the tests themselves do not count, because replays disturb their mocks. */
+record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests, RunResult result) {
+    /** An anomaly, with the run that replays it. */
+    record Sighting(ExploringRun run, CallId call, Anomaly anomaly, String hash) {
+        SelectedTest test() {
+            return run.setup.tests.stream()
+                    .filter(test -> test.key().equals(call.test()))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        /** Saves the plan of the run, and returns the finding with its report. */
+        RequestResults.Finding describe(List<String> remarks) {
+            List<String> report = new ArrayList<>(AnomalyReport.linesOf(anomaly, new ProjectCode(test().type())));
+            report.addAll(remarks);
+            OutputFolder folder = new OutputFolder("requests");
+            String file = anomaly.id() + ".plan";
+            folder.write(file, PlanText.write(plan()));
+            ReplayLine line = run.simulation.runner.replay;
+            return new RequestResults.Finding(
+                    anomaly.id().toString(),
+                    anomaly.mismatch().isQuestion(),
+                    anomaly.headline(),
+                    anomaly.subject().endpoints(),
+                    test().key(),
+                    report,
+                    hash,
+                    line.with(SimOption.PLAN, folder.pathOf(file)).text(),
+                    line.with(SimOption.VERIFY, folder.pathOf(file)).text());
+        }
+
+        private Plan plan() {
+            Plan plan = SavedPlans.of(run.result)
+                    .withKnob(Knob.SAVED_FINDING, anomaly.id().toString())
+                    .withKnob(Knob.SAVED_EXPERIMENT, anomaly.subject().text())
+                    .withKnob(Knob.SAVED_EXPLORED_CALL, call.text());
+            int number = 0;
+            for (CallId each : run.requests.selected()) {
+                plan = plan.withKnob(Knob.SAVED_CALLS.named(String.format(Locale.ROOT, "%05d", ++number)), each.text());
+            }
+            return plan;
+        }
+    }
+
+    static ExploringRun perform(
+            Setup setup,
+            List<CallId> calls,
+            RunSpec spec,
+            Predicate<List<Conclusion>> isSpent,
+            SuiteSettings settings) {
+        RequestRun requests = new RequestRun(calls, isSpent);
+        SimulatedTests simulation = new SimulatedTests(setup, null, settings);
+        simulation.recordRequestsTo(requests);
+        return new ExploringRun(setup, simulation, requests, simulation.runner.run(spec));
+    }
+
+    List<Sighting> sightings() {
+        return requests.concluded().stream()
+                .flatMap(each -> each.conclusion().anomalies().stream()
+                        .map(anomaly -> new Sighting(this, each.conclusion().call(), anomaly, each.hash())))
+                .toList();
+    }
+
+    Optional<Sighting> sightingOf(FindingId id) {
+        return sightings().stream().filter(each -> each.anomaly.id().equals(id)).findFirst();
+    }
+
+    /** Says why the run has not concluded one of its calls, although it had the time. */
+    String whyNotConcluded(CallId call) {
+        if (result.failure() != null && !requests.isOver()) {
+            return "The run with its replays has ended early: " + Attempt.oneLine(result.headline());
+        }
+        return requests.calls().stream()
+                .filter(each -> each.id().equals(call))
+                .findFirst()
+                .map(each -> each.obstacle().reason.isEmpty()
+                        ? "Its test does not run Spring's default listeners, which start the replays."
+                        : "When its test runs again, the call differs. " + each.obstacle().reason)
+                .orElse("When its test runs again, it does not make the same call.");
+    }
+}

@@ -1,0 +1,102 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.engine.settings.Deadline;
+import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.suite.ExploringRun.Sighting;
+import dev.ariadne.sim.suite.requests.Anomaly;
+import dev.ariadne.sim.suite.requests.CallId;
+import dev.ariadne.sim.suite.summary.RequestResults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Turns the anomalies of a {@link RequestSearch} into one finding for each bug, and applies the file of accepted findings. */
+final class RequestFindings {
+    /** Takes the place of the test in an accepted entry, because any test may reach the finding. */
+    private static final String TEST = "requests";
+
+    /** Each run that isolates a finding starts the application again, so together they may add only this part of the search's CPU budget. */
+    private static final int ISOLATION_ONE_IN = 4;
+
+    private final SuiteSettings settings;
+    private final Duration cpuAtStart = Deadline.cpuTime();
+    private final Map<FindingId, Sighting> byId = new LinkedHashMap<>();
+    private final Map<CallId, ExploringRun> solitaryRuns = new HashMap<>();
+
+    RequestFindings(List<Sighting> sightings, SuiteSettings settings) {
+        this.settings = settings;
+        sightings.stream()
+                .sorted(Comparator.comparing(
+                                (Sighting each) -> each.anomaly().mismatch().isQuestion())
+                        .thenComparing(
+                                each -> each.anomaly().subject().endpoints().size()))
+                .forEach(each -> byId.putIfAbsent(each.anomaly().id(), each));
+    }
+
+    static boolean isAccepted(FindingId id) {
+        return new AcceptedFile(BuildTool.top()).listsFinding(TEST, scope(), id);
+    }
+
+    private static String scope() {
+        String module = BuildTool.withSlashes(BuildTool.top().relativize(BuildTool.module()));
+        return module.isEmpty() ? "." : module.replaceAll("[\\s#]", "_");
+    }
+
+    RequestResults addTo(List<RequestResults.Endpoint> endpoints) {
+        List<String> accepted = new ArrayList<>();
+        List<List<Sighting>> bugs = new ArrayList<>();
+        byId.forEach((id, sighting) -> {
+            Anomaly anomaly = sighting.anomaly();
+            if (settings.accepts && !isAccepted(id)) {
+                AcceptedFile.update(BuildTool.top(), file -> file.addFinding(TEST, scope(), id, anomaly.headline()));
+            }
+            if (isAccepted(id)) {
+                accepted.add(id + " " + anomaly.headline());
+                return;
+            }
+            bugs.stream()
+                    .filter(bug ->
+                            bug.stream().anyMatch(known -> known.anomaly().hasCauseOf(anomaly)))
+                    .findFirst()
+                    .ifPresentOrElse(bug -> bug.add(sighting), () -> bugs.add(new ArrayList<>(List.of(sighting))));
+        });
+        return new RequestResults(endpoints, bugs.stream().map(this::describe).toList(), accepted);
+    }
+
+    private RequestResults.Finding describe(List<Sighting> bug) {
+        List<String> remarks = bug.stream()
+                .skip(1)
+                .map(each -> "Probably the same bug (" + each.anomaly().id() + "). "
+                        + each.anomaly().headline())
+                .toList();
+        return alone(bug.get(0)).describe(remarks);
+    }
+
+    /** Returns the same anomaly from a run with only its own test and call, if it occurs there. Such a run replays faster. */
+    private Sighting alone(Sighting sighting) {
+        ExploringRun original = sighting.run();
+        boolean isLate = settings.deadline.hasPassed()
+                || Deadline.cpuTime().minus(cpuAtStart).compareTo(settings.cpuBudget.dividedBy(ISOLATION_ONE_IN)) > 0;
+        if (original.requests().selected().size() == 1 || (isLate && !solitaryRuns.containsKey(sighting.call()))) {
+            return sighting;
+        }
+        return solitaryRuns
+                .computeIfAbsent(
+                        sighting.call(),
+                        call -> ExploringRun.perform(
+                                original.setup().with(List.of(sighting.test())),
+                                List.of(call),
+                                RunSpec.ofSeed(original.result().seed()),
+                                any -> settings.deadline.hasPassed(),
+                                settings))
+                .sightingOf(sighting.anomaly().id())
+                .orElse(sighting);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.suite.ExploringRun.Sighting;
+import dev.ariadne.sim.suite.requests.Anomaly;
+import dev.ariadne.sim.suite.requests.CallId;
+import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.requests.Subject;
+import dev.ariadne.sim.suite.summary.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Replays a finding of {@code -Dsim.all=requests}, or verifies its fix. Both repeat all experiments of the finding's call. */
+final class RequestReplay {
+    private final Setup setup;
+    private final SuiteSettings settings;
+    private final boolean verifies;
+    private final Plan plan;
+    private final FindingId id;
+    private final CallId call;
+
+    RequestReplay(Setup setup, SuiteSettings settings) {
+        this.setup = setup;
+        this.settings = settings;
+        verifies = settings.options.get(SimOption.VERIFY).isPresent();
+        SimOption option = verifies ? SimOption.VERIFY : SimOption.PLAN;
+        plan = settings.options.plan(option, settings.options.get(option).orElseThrow(RequestReplay::misuse));
+        id = FindingId.of(plan).orElseThrow(RequestReplay::misuse);
+        call = CallId.parse(plan.knob(Knob.SAVED_EXPLORED_CALL)).orElseThrow(RequestReplay::misuse);
+    }
+
+    private static BadSettingException misuse() {
+        return new BadSettingException(
+                "A replay with -Dsim.all=requests needs the plan of a finding. Use its Replay or Verify line.");
+    }
+
+    Verdict run() {
+        ExploringRun run = perform();
+        Optional<Sighting> found = run.sightingOf(id)
+                .or(() -> run.sightings().stream()
+                        .filter(each -> each.call().equals(call) && preventsVerification(each.anomaly()))
+                        .findFirst());
+        if (found.isPresent()) {
+            List<String> lines = new ArrayList<>();
+            if (verifies) {
+                lines.add("The fix is not verified, because "
+                        + (found.get().anomaly().id().equals(id) ? "the same" : "another") + " finding occurs.");
+            }
+            lines.addAll(found.get().describe(List.of()).lines());
+            return failure(lines);
+        }
+        Optional<String> gap = gapOf(run);
+        if (gap.isPresent()) {
+            return failure(List.of((verifies ? "The fix is not verified" : "The replay is inconclusive") + ", because "
+                    + call.endpoint() + " has not been checked. " + gap.get()));
+        }
+        Progress.print((verifies ? "The fix of " + id + " is verified. " : "The finding " + id + " does not occur. ")
+                + "All experiments with " + call.endpoint() + " leave the rows of a serial order.");
+        return new Verdict(Outcome.PASSED, true, "", null, null);
+    }
+
+    private ExploringRun perform() {
+        List<CallId> calls = plan.knobs().entrySet().stream()
+                .filter(knob -> Knob.SAVED_CALLS.matches(knob.getKey()))
+                .map(knob -> CallId.parse(knob.getValue()).orElseThrow(RequestReplay::misuse))
+                .toList();
+        if (verifies) { // the thread switches of the plan belong to the old code
+            return ExploringRun.perform(setup, calls, RunSpec.ofSeed(plan.seed()), any -> false, settings);
+        }
+        // The first run of a JVM fills its caches, and the saved run was not a first run either.
+        ExploringRun.perform(setup, calls, RunSpec.replaying(plan), any -> false, settings);
+        return ExploringRun.perform(setup, calls, RunSpec.replaying(plan), any -> false, settings);
+    }
+
+    /** A partial fix can change the evidence, and can turn wrong data into a question. */
+    private boolean preventsVerification(Anomaly anomaly) {
+        return (!anomaly.mismatch().isQuestion() || isOfPlan(anomaly.subject()))
+                && !RequestFindings.isAccepted(anomaly.id());
+    }
+
+    private boolean isOfPlan(Subject subject) {
+        return subject.text().equals(plan.knob(Knob.SAVED_EXPERIMENT));
+    }
+
+    /** Says why the absence of the finding proves nothing. */
+    private Optional<String> gapOf(ExploringRun run) {
+        Conclusion conclusion = run.requests().concluded().stream()
+                .map(RequestRun.Concluded::conclusion)
+                .filter(each -> each.call().equals(call))
+                .findFirst()
+                .orElseGet(() -> Conclusion.notChecked(call, run.whyNotConcluded(call)));
+        if (!conclusion.isChecked()) {
+            return Optional.of(conclusion.obstacle());
+        }
+        // A request with a single commit has no place for the failure any more.
+        boolean isCovered = isOfPlan(Subject.fault(call.endpoint()))
+                || conclusion.tried().stream().anyMatch(this::isOfPlan);
+        return isCovered
+                ? Optional.empty()
+                : Optional.of("The other request of " + plan.knob(Knob.SAVED_EXPERIMENT) + " no longer succeeds.");
+    }
+
+    private static Verdict failure(List<String> lines) {
+        return Verdict.ofReport(true, lines.get(0), null, new SimFailure(lines, null));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.suite.ExploringRun.Sighting;
+import dev.ariadne.sim.suite.requests.Call;
+import dev.ariadne.sim.suite.requests.CallId;
+import dev.ariadne.sim.suite.requests.CallQueue;
+import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.summary.RequestResults;
+import dev.ariadne.sim.text.Quantities;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Spends a CPU budget on the write requests of the tests. The first seed has listed their calls. Each round then runs the tests of some calls again,
+ * in one process, so that they share the start of the application. The first round has one call of each endpoint.
+ */
+final class RequestSearch {
+    /** Each round has this many times the calls of the previous one. A lower value spreads the budget more evenly, but starts more processes. */
+    private static final int GROWTH = 3;
+
+    /** The tests that run together with those of the selected calls. */
+    private enum Company {
+        NONE,
+        EARLIER_TESTS_OF_THE_CLASS
+    }
+
+    private final Examination examination;
+    private final SuiteSettings settings;
+    private final CpuBudget budget;
+    private final Set<String> endpoints = new TreeSet<>();
+    private final Map<CallId, Call> calls = new LinkedHashMap<>();
+    private final List<Conclusion> conclusions = new ArrayList<>();
+    private final List<Sighting> sightings = new ArrayList<>();
+
+    /** @param passed the keys of the tests that have passed on a machine */
+    RequestSearch(Examination examination, Set<String> passed) {
+        this.examination = examination;
+        settings = examination.settings;
+        budget = new CpuBudget(examination);
+        for (RequestRun survey : examination.surveys) {
+            endpoints.addAll(survey.endpoints());
+            for (Call call : survey.calls()) {
+                calls.put(
+                        call.id(),
+                        passed.contains(call.id().test())
+                                ? call
+                                : new Call(call.id(), Call.Obstacle.TEST_DOES_NOT_PASS, call.writes()));
+            }
+        }
+    }
+
+    RequestResults run() {
+        CallQueue queue = new CallQueue(calls.values());
+        for (int share = 1; !isSpent(List.of()); share *= GROWTH) {
+            List<CallId> round = queue.take(share);
+            if (round.isEmpty()) {
+                break;
+            }
+            explore(explore(round, Company.NONE), Company.EARLIER_TESTS_OF_THE_CLASS);
+        }
+        settings.progress.setPhase("explaining the findings");
+        return new RequestFindings(sightings, settings)
+                .addTo(endpoints.stream().map(this::coverageOf).toList());
+    }
+
+    /** Returns the calls that did not occur, and that may need more company. */
+    private List<CallId> explore(List<CallId> selected, Company company) {
+        List<CallId> pending = new ArrayList<>(selected);
+        List<CallId> missed = new ArrayList<>();
+        while (!pending.isEmpty() && !isSpent(List.of())) {
+            Setup setup = examination.ofBuild.with(settings.firstProcessOf(testsFor(pending, company)));
+            List<CallId> own = new ArrayList<>(pending);
+            own.removeIf(
+                    call -> setup.tests.stream().noneMatch(test -> test.key().equals(call.test())));
+            ExploringRun run =
+                    ExploringRun.perform(setup, own, RunSpec.ofSeed(settings.seeds.get(0)), this::isSpent, settings);
+            sightings.addAll(run.sightings());
+            run.requests().concluded().forEach(each -> conclusions.add(each.conclusion()));
+            conclusions.forEach(each -> pending.remove(each.call()));
+            own.retainAll(pending);
+            if (isSpent(List.of())) {
+                break;
+            }
+            // The calls after an interrupted one have not had their turn, so they get a new process.
+            Optional<CallId> interrupted = run.requests().interrupted();
+            for (CallId call : interrupted.map(List::of).orElse(own)) {
+                pending.remove(call);
+                if (company == Company.NONE && interrupted.isEmpty()) {
+                    missed.add(call);
+                } else {
+                    conclusions.add(Conclusion.notChecked(call, run.whyNotConcluded(call)));
+                }
+            }
+        }
+        return missed;
+    }
+
+    private List<SelectedTest> testsFor(List<CallId> selected, Company company) {
+        Set<String> keys = selected.stream().map(CallId::test).collect(Collectors.toSet());
+        List<SelectedTest> own = examination.ofBuild.tests.stream()
+                .filter(test -> keys.contains(test.key()))
+                .toList();
+        if (company == Company.NONE) {
+            return own;
+        }
+        return examination.ofBuild.tests.stream()
+                .filter(test -> own.contains(test) || !examination.of(test).endsRuns())
+                .filter(test -> own.stream()
+                        .anyMatch(later -> later.group().equals(test.group()) && later.position() >= test.position()))
+                .toList();
+    }
+
+    /** @param ofCurrentRun the conclusions that the search has not received yet */
+    private boolean isSpent(List<Conclusion> ofCurrentRun) {
+        List<Conclusion> checked = Stream.concat(conclusions.stream(), ofCurrentRun.stream())
+                .filter(Conclusion::isChecked)
+                .toList();
+        return budget.isSpent(
+                checked.stream().map(each -> each.call().endpoint()).distinct().count() + " of "
+                        + Quantities.count(endpoints.size(), "write endpoint") + " checked with "
+                        + Quantities.count(checked.size(), "call"));
+    }
+
+    private RequestResults.Endpoint coverageOf(String endpoint) {
+        List<Conclusion> own = conclusions.stream()
+                .filter(each -> each.call().endpoint().equals(endpoint))
+                .toList();
+        List<Conclusion> checked = own.stream().filter(Conclusion::isChecked).toList();
+        List<Call> made = calls.values().stream()
+                .filter(call -> call.id().endpoint().equals(endpoint))
+                .toList();
+        long replayable = made.stream()
+                .filter(call -> call.obstacle() == Call.Obstacle.NONE)
+                .count();
+        String reason;
+        if (!checked.isEmpty()) {
+            reason = "";
+        } else if (!own.isEmpty()) {
+            reason = Attempt.oneLine(own.get(0).obstacle());
+        } else if (replayable > 0) {
+            reason = "The time ran out. Raise -Dsim.cpu or -Dsim.time.";
+        } else {
+            reason = made.stream()
+                    .map(Call::obstacle)
+                    .min(Comparator.naturalOrder())
+                    .map(obstacle -> obstacle.reason)
+                    .orElse(RequestResults.Endpoint.NOT_CALLED);
+        }
+        return new RequestResults.Endpoint(
+                endpoint,
+                reason,
+                replayable,
+                checked.size(),
+                checked.stream().mapToLong(each -> each.tried().size()).sum(),
+                checked.stream()
+                        .flatMap(each -> each.unstableTables().stream())
+                        .distinct()
+                        .toList());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.ariadne.sim.suite.summary;
+
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The results of {@code -Dsim.all=requests} in one test JVM.
+ *
+ * @param accepted the ID and the headline of each finding that the team accepts
+ */
+public record RequestResults(List<Endpoint> endpoints, List<Finding> findings, List<String> accepted)
+        implements Serializable {
+    public static final String NOTHING_CHECKED = "Ariadne checked no write endpoint, so this build does not pass.";
+
+    /**
+     * The coverage of a write endpoint.
+     *
+     * @param reason says why the endpoint has not been checked; empty if it has
+     * @param calls the number of its calls that can be replayed
+     * @param experiments the number of races and injected failures
+     * @param unstableTables the tables that have not been compared, because they differ between equal serial runs
+     */
+    public record Endpoint(
+            String name, String reason, long calls, long checkedCalls, long experiments, List<String> unstableTables)
+            implements Serializable {
+        public static final String NOT_CALLED = "No simulated test calls it through its application context.";
+
+        public boolean isChecked() {
+            return reason.isEmpty();
+        }
+    }
+
+    /**
+     * A bug, or a difference that a correct service can have too.
+     *
+     * @param test the key of the test whose request has shown it
+     * @param hash the hash of the run up to the end of that request's experiments
+     */
+    public record Finding(
+            String id,
+            boolean isQuestion,
+            String headline,
+            List<String> endpoints,
+            String test,
+            List<String> report,
+            String hash,
+            String replay,
+            String verify)
+            implements Serializable {
+        /** Returns the headline, followed by the indented report. */
+        public List<String> lines() {
+            List<String> lines = new ArrayList<>(report);
+            lines.addAll(List.of(
+                    "",
+                    "Finding " + id + ", from " + test + ", hash " + hash,
+                    "Replay: " + replay,
+                    "Verify: " + verify));
+            lines.replaceAll(line -> line.isEmpty() ? line : "  " + line);
+            lines.add(0, headline);
+            return lines;
+        }
+    }
+
+    public boolean hasChecked() {
+        return endpoints.stream().anyMatch(Endpoint::isChecked);
+    }
+}
