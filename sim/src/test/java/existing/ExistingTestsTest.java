@@ -159,7 +159,7 @@ class ExistingTestsTest {
     @Test
     void unknown_mode_is_rejected() {
         assertThatThrownBy(() -> run(Examples.Racy.class, "sim.all=quick"))
-                .hasMessage("-Dsim.all must be true, fast, hunt, reproduce, faults or false, but is 'quick'");
+                .hasMessage("-Dsim.all must be true, fast, hunt, reproduce, faults, requests or false, but is 'quick'");
     }
 
     @Test
