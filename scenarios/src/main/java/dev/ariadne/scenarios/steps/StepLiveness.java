@@ -123,8 +123,11 @@ final class StepLiveness {
         });
     }
 
+    /** A write must precede this check, because a leader retries the end of a joint configuration only when it applies an entry. */
     private boolean hasConverged() {
-        return hasConverged(cluster.nodes());
+        RaftNode leader =
+                cluster.leaders().stream().findFirst().map(StepNode::raft).orElse(null);
+        return leader != null && !leader.configuration().autoLeave() && hasConverged(cluster.nodes());
     }
 
     /** Returns whether one of the nodes leads, and its intact members among them have applied its whole log. */
@@ -135,7 +138,6 @@ final class StepLiveness {
                 .map(StepNode::raft)
                 .orElse(null);
         return leader != null
-                && !leader.configuration().autoLeave()
                 && leader.configuration().members().stream()
                         .map(member -> cluster.node((int) member.value()))
                         .filter(member -> member.isIntact() && nodes.contains(member.id))
