@@ -138,15 +138,20 @@ final class Requests {
     /** Fails the requests that reach their deadline. Returns when the replica has stopped and no request is pending. */
     synchronized void enforceTimeouts() {
         while (stop == null || !pending.isEmpty()) {
-            long left = expire();
+            long left = failOverdue();
             if (stop == null || !pending.isEmpty()) {
                 await(left);
             }
         }
     }
 
+    /** Fails the requests that have reached their deadline. */
+    synchronized void expire() {
+        failOverdue();
+    }
+
     /** Fails the requests that have reached their deadline, and returns the nanoseconds until the next possible deadline. */
-    synchronized long expire() {
+    private long failOverdue() {
         long timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
         while (!pending.isEmpty()) {
             Request<?> oldest = pending.iterator().next();
