@@ -43,12 +43,16 @@ public final class ProjectFolder {
 
     /** Returns whether the machine sees the real file at a path in this folder. This method must run outside the simulation. */
     boolean isReal(Path path) {
+        return !hides(path) && !copied.contains(path) && Files.exists(path);
+    }
+
+    /** Returns whether a path in this folder belongs to a report folder. */
+    boolean hides(Path path) {
         Path relative = root.relativize(path);
-        boolean isReport = IntStream.range(1, relative.getNameCount())
+        return IntStream.range(1, relative.getNameCount())
                 .anyMatch(at -> BUILD_FOLDERS.contains(relative.getName(at - 1).toString())
                         && REPORT_FOLDERS.contains(relative.getName(at).toString())
                         && !isSource(relative.subpath(0, at)));
-        return !isReport && !copied.contains(path) && Files.exists(path);
     }
 
     /** Returns whether a folder that is named like a build folder is a package or a folder of resources instead. */

@@ -75,6 +75,11 @@ public enum Knob {
             TRUE,
             FALSE,
             "A fault or another thread can intervene between the system calls of an operation such as `Files.move`."),
+    TEMPORARY_DIRECTORY(
+            "temporary-directory",
+            TRUE,
+            FALSE,
+            "The machine of an existing test has an empty folder at a hidden `java.io.tmpdir` of the build."),
     COMPLETE_OUTAGES(
             "complete-outages",
             BY_RUN,
@@ -270,7 +275,8 @@ public enum Knob {
         return isOfWorkloads(name)
                 || FILESYSTEM.matches(name)
                 || SCHEDULING.matches(name)
-                || SYSTEM_CALLS.matches(name);
+                || SYSTEM_CALLS.matches(name)
+                || TEMPORARY_DIRECTORY.matches(name);
     }
 
     /** Returns whether a report lists a knob among the settings of its run. */
