@@ -37,6 +37,9 @@ public final class SerialOutcomes {
     /** The changes of each sample of each order. A changed row counts negatively with its old values, and positively with its new ones. */
     private final Map<String, List<Counts>> samples = new LinkedHashMap<>();
 
+    /** The most rows that violate a declared foreign key after any serial order. They are counted only on H2. */
+    private long mostSerialOrphans;
+
     /** Null until a comparison needs the masks of the current samples. */
     private @Nullable Masks masks;
 
@@ -68,6 +71,9 @@ public final class SerialOutcomes {
         SimThread.simulate(() -> {
             samples.computeIfAbsent(order, any -> new ArrayList<>()).add(changesOf(end));
             masks = null;
+            if (schema.isOfH2) {
+                mostSerialOrphans = Math.max(mostSerialOrphans, countOrphans(end));
+            }
         });
     }
 
@@ -101,7 +107,7 @@ public final class SerialOutcomes {
                             .map(expected -> new Candidate(order, diff(expected, actual))))
                     .min(Comparator.comparingInt(candidate -> candidate.diff.distance()))
                     .orElseThrow();
-            if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > countOrphans(start))) {
+            if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
             return Optional.of(mismatchOf(closest, doubtAbout(closest.diff, end, queries)));

@@ -80,6 +80,16 @@ class SerialOutcomesTest {
     }
 
     @Test
+    void orphan_that_a_serial_order_also_leaves_does_not_hide_a_mismatch_on_h2() {
+        SerialOutcomes outcomes = new SerialOutcomes(rows("badge", false), new Schema(true, false));
+        outcomes.learn("A", rows("badge", false, 1, 2));
+        outcomes.learn("A", rows("badge", false, 3, 4));
+
+        assertThat(outcomes.compare(rows("badge", false, 5), List.of("A"), List.of()))
+                .isPresent();
+    }
+
+    @Test
     void table_that_differs_between_equal_serial_runs_is_named_and_not_compared() {
         SerialOutcomes outcomes = new SerialOutcomes(rows("badge", true), new Schema(false, false));
         outcomes.learn("A", rows("badge", true, 1));
