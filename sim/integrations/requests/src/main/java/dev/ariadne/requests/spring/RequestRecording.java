@@ -14,7 +14,10 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 import org.springframework.util.ClassUtils;
 
-/** Connects Spring's tests to {@code -Dsim.all=requests}. It has no effect in any other run, or on a plain JVM. */
+/**
+ * Connects Spring's tests to {@code -Dsim.all=requests}. It records and replays nothing in any other run, or on a plain JVM. Spring still loads and calls
+ * this listener there, so its presence on the class path can change the hashes of saved plans.
+ */
 final class RequestRecording implements ContextCustomizerFactory, TestExecutionListener, Ordered {
     /** Listeners end a test in descending order. This one follows the rollback of a test's transaction, and precedes {@code @DirtiesContext}. */
     private static final int ORDER = 3_500;
