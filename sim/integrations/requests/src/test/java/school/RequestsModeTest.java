@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.suite.summary.JvmResults;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -31,7 +32,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class RequestsModeTest {
     @AfterEach
     void clearProperties() {
-        List.of("school.url", "school.locks", "sim.top").forEach(System::clearProperty);
+        List.of("school.url", "school.locks", "sim.top", "sim.build").forEach(System::clearProperty);
     }
 
     /** Runs a class as a build tool would, and returns the messages of its failures. */
@@ -150,6 +151,18 @@ class RequestsModeTest {
         assertThat(summary())
                 .containsPattern("Not checked: Its replay returns 409.*\n  POST /tickets")
                 .containsPattern("Not checked: After several replays, it returns 409.*\n  POST /votes");
+    }
+
+    @Test
+    void jvm_without_an_ordinary_test_reports_that_it_has_checked_nothing(@TempDir Path results) {
+        System.setProperty("sim.build", results.toString());
+
+        assertThat(run(School.class)).isEmpty();
+
+        assertThat(JvmResults.allIn(results))
+                .flatMap(JvmResults::requests)
+                .singleElement()
+                .matches(requests -> !requests.hasChecked());
     }
 
     private static void createWitness(String url) throws SQLException {
