@@ -81,9 +81,8 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
     }
 
     List<Sighting> sightings() {
-        return requests.concluded().stream()
-                .flatMap(each -> each.conclusion().anomalies().stream()
-                        .map(anomaly -> new Sighting(this, each.conclusion().call(), anomaly, each.hash())))
+        return requests.confirmed().stream()
+                .map(each -> new Sighting(this, each.call(), each.anomaly(), each.hash()))
                 .toList();
     }
 

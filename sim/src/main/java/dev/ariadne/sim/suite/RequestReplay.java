@@ -11,7 +11,6 @@ import dev.ariadne.sim.suite.ExploringRun.Sighting;
 import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
-import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.requests.Subject;
 import dev.ariadne.sim.suite.summary.Outcome;
 import java.util.ArrayList;
@@ -93,7 +92,6 @@ final class RequestReplay {
     /** Says why the absence of the finding proves nothing. */
     private Optional<String> gapOf(ExploringRun run) {
         Conclusion conclusion = run.requests().concluded().stream()
-                .map(RequestRun.Concluded::conclusion)
                 .filter(each -> each.call().equals(call))
                 .findFirst()
                 .orElseGet(() -> Conclusion.notChecked(call, run.whyNotConcluded(call)));

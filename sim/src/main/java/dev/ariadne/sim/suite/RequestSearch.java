@@ -86,7 +86,7 @@ final class RequestSearch {
             ExploringRun run =
                     ExploringRun.perform(setup, own, RunSpec.ofSeed(settings.seeds.get(0)), this::isSpent, settings);
             sightings.addAll(run.sightings());
-            run.requests().concluded().forEach(each -> conclusions.add(each.conclusion()));
+            conclusions.addAll(run.requests().concluded());
             conclusions.forEach(each -> pending.remove(each.call()));
             own.retainAll(pending);
             if (isSpent(List.of())) {

@@ -8,6 +8,7 @@ import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.requests.Subject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,19 +44,20 @@ final class Explorer {
     private static final String A_THEN_B = "A, then B";
     private static final String B_THEN_A = "B, then A";
 
+    private final RequestRun run;
     private final CallId id;
     private final Request request;
     private final Bench bench;
     private final Map<List<Request>, List<Result>> samples = new HashMap<>();
     private final List<Subject> tried = new ArrayList<>();
-    private final List<Anomaly> anomalies = new ArrayList<>();
     private final Set<String> unstableTables = new TreeSet<>();
 
     private interface Experiment {
         Result perform(Care care) throws SQLException, InterruptedException, NotCheckableException;
     }
 
-    Explorer(CallId id, Request request, Bench bench) {
+    Explorer(RequestRun run, CallId id, Request request, Bench bench) {
+        this.run = run;
         this.id = id;
         this.request = request;
         this.bench = bench;
@@ -84,7 +86,7 @@ final class Explorer {
         if (copies.outcomes.changedTables(control.tables()).isEmpty()) {
             throw new NotCheckableException("After several replays, it no longer changes any row.");
         }
-        return new Conclusion(id, "", tried, anomalies, List.copyOf(unstableTables));
+        return new Conclusion(id, "", tried, List.copyOf(unstableTables));
     }
 
     private static void requireSuccess(Result result, String opening) throws NotCheckableException {
@@ -251,7 +253,7 @@ final class Explorer {
                     Request sent = participants.isEmpty() ? a : b;
                     participants.add(new Anomaly.Participant(sent.text(), each.result(), List.copyOf(each.statements)));
                 }
-                anomalies.add(new Anomaly(subject, mismatch, participants));
+                run.confirm(id, new Anomaly(subject, mismatch, participants));
             }
         }
 

@@ -122,7 +122,7 @@ public final class Recorder {
             Snapshot end = before.readAgain();
             try {
                 Bench bench = new Bench(run, service, before);
-                conclusion = new Explorer(call.id, call.request, bench).explore(neighbours);
+                conclusion = new Explorer(run, call.id, call.request, bench).explore(neighbours);
             } finally {
                 end.restore(); // later tests may need the rows of this one
                 service.clearCaches();

@@ -10,9 +10,9 @@ import java.util.List;
  * @param unstableTables the tables that could not be compared, because they differ between equal serial runs
  */
 public record Conclusion(
-        CallId call, String obstacle, List<Subject> tried, List<Anomaly> anomalies, List<String> unstableTables) {
+        CallId call, String obstacle, List<Subject> tried, List<String> unstableTables) {
     public static Conclusion notChecked(CallId call, String obstacle) {
-        return new Conclusion(call, obstacle, List.of(), List.of(), List.of());
+        return new Conclusion(call, obstacle, List.of(), List.of());
     }
 
     public boolean isChecked() {

@@ -29,7 +29,8 @@ public final class RequestRun {
     private final Predicate<List<Conclusion>> isSpent;
     private final Set<String> endpoints = new TreeSet<>();
     private final List<Call> calls = new ArrayList<>();
-    private final Map<CallId, Concluded> concluded = new LinkedHashMap<>();
+    private final Map<CallId, Conclusion> concluded = new LinkedHashMap<>();
+    private final List<Confirmed> confirmed = new ArrayList<>();
     private final Multiset<List<String>> numbers = HashMultiset.create();
     private String test = "";
     private @Nullable CallId inProgress;
@@ -37,8 +38,8 @@ public final class RequestRun {
     private Runnable renewLimits = () -> {};
     private volatile boolean isOver;
 
-    /** @param hash the hash of the run up to the conclusion */
-    public record Concluded(Conclusion conclusion, String hash) {}
+    /** @param hash the hash of the run up to the confirmation */
+    public record Confirmed(CallId call, Anomaly anomaly, String hash) {}
 
     /**
      * @param selected is empty for a run that only lists the calls
@@ -102,14 +103,21 @@ public final class RequestRun {
         SimThread.simulate(() -> {
             renewLimits.run();
             isOver |=
-                    isSpent.test(concluded().stream().map(Concluded::conclusion).toList());
+                    isSpent.test(concluded());
+        });
+    }
+
+    /** Records an anomaly immediately, so that it is reported even if the later experiments of its call cannot be completed. */
+    public void confirm(CallId call, Anomaly anomaly) {
+        SimThread.simulate(() -> {
+            String hash = Objects.requireNonNull(sim).world().trace().hashText();
+            confirmed.add(new Confirmed(call, anomaly, hash));
         });
     }
 
     public void conclude(Conclusion conclusion) {
         SimThread.simulate(() -> {
-            String hash = Objects.requireNonNull(sim).world().trace().hashText();
-            concluded.put(conclusion.call(), new Concluded(conclusion, hash));
+            concluded.put(conclusion.call(), conclusion);
             inProgress = null;
             isOver |= concluded.keySet().containsAll(selected);
         });
@@ -132,7 +140,11 @@ public final class RequestRun {
         return calls;
     }
 
-    public List<Concluded> concluded() {
+    public List<Confirmed> confirmed() {
+        return List.copyOf(confirmed);
+    }
+
+    public List<Conclusion> concluded() {
         return List.copyOf(concluded.values());
     }
 

@@ -35,7 +35,7 @@ public record RequestResults(List<Endpoint> endpoints, List<Finding> findings, L
      * A bug, or a difference that a correct service can have too.
      *
      * @param test the key of the test whose request has shown it
-     * @param hash the hash of the run up to the end of that request's experiments
+     * @param hash the hash of the run up to the experiment that has confirmed the finding
      */
     public record Finding(
             String id,
