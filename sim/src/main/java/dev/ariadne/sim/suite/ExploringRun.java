@@ -59,6 +59,7 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
             Plan plan = SavedPlans.of(run.result)
                     .withKnob(Knob.SAVED_FINDING, anomaly.id().toString())
                     .withKnob(Knob.SAVED_EXPERIMENT, anomaly.subject().text())
+                    .withKnob(Knob.SAVED_TABLES, String.join(",", anomaly.tables()))
                     .withKnob(Knob.SAVED_EXPLORED_CALL, call.text());
             int number = 0;
             for (CallId each : run.requests.selected()) {

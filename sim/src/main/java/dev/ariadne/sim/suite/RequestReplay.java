@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.base.Splitter;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.settings.BadSettingException;
@@ -89,6 +90,10 @@ final class RequestReplay {
         return subject.text().equals(plan.knob(Knob.SAVED_EXPERIMENT));
     }
 
+    private boolean mayShowFinding(String table) {
+        return !plan.has(Knob.SAVED_TABLES) || Splitter.on(',').splitToList(plan.knob(Knob.SAVED_TABLES)).contains(table);
+    }
+
     /** Says why the absence of the finding proves nothing. */
     private Optional<String> gapOf(ExploringRun run) {
         Conclusion conclusion = run.requests().concluded().stream()
@@ -97,6 +102,11 @@ final class RequestReplay {
                 .orElseGet(() -> Conclusion.notChecked(call, run.whyNotConcluded(call)));
         if (!conclusion.isChecked()) {
             return Optional.of(conclusion.obstacle());
+        }
+        List<String> uncompared = conclusion.unstableTables().stream().filter(this::mayShowFinding).toList();
+        if (!uncompared.isEmpty()) {
+            return Optional.of("The rows of " + String.join(", ", uncompared)
+                    + " cannot be compared, because they differ between equal serial runs.");
         }
         // A request with a single commit has no place for the failure any more.
         boolean isCovered = isOfPlan(Subject.fault(call.endpoint()))

@@ -1,9 +1,11 @@
 package dev.ariadne.sim.suite.requests;
 
+import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.engine.run.FindingId;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An experiment whose rows equal those of no serial order.
@@ -56,6 +58,12 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
                         .equals(other.mismatch.difference().evidence())
                 && (subject.kind() == Subject.Kind.FAULT
                         || !Collections.disjoint(subject.endpoints(), theirs.endpoints()));
+    }
+
+    /** Returns the tables whose rows differ from those of the closest serial order. */
+    public List<String> tables() {
+        WrongData data = mismatch.difference().data();
+        return Stream.concat(data.surplus().stream(), data.lacking().stream()).distinct().toList();
     }
 
     public String headline() {
