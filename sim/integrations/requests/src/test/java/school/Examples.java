@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.junit.jupiter.web.SpringJUnitWebConfig;
 import org.springframework.test.web.servlet.RequestBuilder;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
@@ -96,6 +97,15 @@ final class Examples {
         @Test
         void opens() throws Exception {
             send(post("/opening"));
+        }
+    }
+
+    @ContextConfiguration(classes = Bonuses.class)
+    static class Bonus extends Base {
+        @Test
+        void adds() throws Exception {
+            send(post("/bonus?add=1"));
+            send(post("/ceremony"));
         }
     }
 

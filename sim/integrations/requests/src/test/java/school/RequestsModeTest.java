@@ -32,7 +32,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class RequestsModeTest {
     @AfterEach
     void clearProperties() {
-        List.of("school.url", "school.locks", "sim.top", "sim.build").forEach(System::clearProperty);
+        List.of("school.url", "school.locks", "school.unstable", "sim.top", "sim.build")
+                .forEach(System::clearProperty);
     }
 
     /** Runs a class as a build tool would, and returns the messages of its failures. */
@@ -128,6 +129,21 @@ class RequestsModeTest {
         assertThat(run(Examples.InMemory.class, optionsOf("Verify", report)))
                 .isNotEmpty()
                 .allMatch(message -> message.contains("POST /points/{course} has not been checked"));
+    }
+
+    @Test
+    void finding_survives_a_partner_that_hangs_and_is_not_verified_without_its_table() throws IOException {
+        String report = run(Examples.Bonus.class, "sim.strict=true").get(0);
+        assertThat(report).startsWith("Wrong data: a race of two requests POST /bonus params [add] leaves");
+        assertThat(summary())
+                .contains("Ariadne checked 0 of 12 write endpoints: 1 finding")
+                .containsPattern("No simulated test calls it.*\n  DELETE.*\n  POST /bonus params \\[reset]\n");
+
+        System.setProperty("school.unstable", "true");
+        assertThat(run(Examples.Bonus.class, optionsOf("Verify", report)))
+                .singleElement()
+                .asString()
+                .contains("The rows of course cannot be compared");
     }
 
     @Test

@@ -91,7 +91,8 @@ final class RequestReplay {
     }
 
     private boolean mayShowFinding(String table) {
-        return !plan.has(Knob.SAVED_TABLES) || Splitter.on(',').splitToList(plan.knob(Knob.SAVED_TABLES)).contains(table);
+        return !plan.has(Knob.SAVED_TABLES)
+                || Splitter.on(',').splitToList(plan.knob(Knob.SAVED_TABLES)).contains(table);
     }
 
     /** Says why the absence of the finding proves nothing. */
@@ -103,7 +104,9 @@ final class RequestReplay {
         if (!conclusion.isChecked()) {
             return Optional.of(conclusion.obstacle());
         }
-        List<String> uncompared = conclusion.unstableTables().stream().filter(this::mayShowFinding).toList();
+        List<String> uncompared = conclusion.unstableTables().stream()
+                .filter(this::mayShowFinding)
+                .toList();
         if (!uncompared.isEmpty()) {
             return Optional.of("The rows of " + String.join(", ", uncompared)
                     + " cannot be compared, because they differ between equal serial runs.");

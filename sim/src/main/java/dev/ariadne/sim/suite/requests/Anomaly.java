@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite.requests;
 
-import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.observe.WrongData;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -63,7 +63,9 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
     /** Returns the tables whose rows differ from those of the closest serial order. */
     public List<String> tables() {
         WrongData data = mismatch.difference().data();
-        return Stream.concat(data.surplus().stream(), data.lacking().stream()).distinct().toList();
+        return Stream.concat(data.surplus().stream(), data.lacking().stream())
+                .distinct()
+                .toList();
     }
 
     public String headline() {

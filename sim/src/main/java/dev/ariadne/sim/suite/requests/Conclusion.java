@@ -9,8 +9,7 @@ import java.util.List;
  * @param tried has an element for each experiment whose hold or failure has happened
  * @param unstableTables the tables that could not be compared, because they differ between equal serial runs
  */
-public record Conclusion(
-        CallId call, String obstacle, List<Subject> tried, List<String> unstableTables) {
+public record Conclusion(CallId call, String obstacle, List<Subject> tried, List<String> unstableTables) {
     public static Conclusion notChecked(CallId call, String obstacle) {
         return new Conclusion(call, obstacle, List.of(), List.of());
     }

@@ -102,8 +102,7 @@ public final class RequestRun {
     public void beginExperiment() {
         SimThread.simulate(() -> {
             renewLimits.run();
-            isOver |=
-                    isSpent.test(concluded());
+            isOver |= isSpent.test(concluded());
         });
     }
 

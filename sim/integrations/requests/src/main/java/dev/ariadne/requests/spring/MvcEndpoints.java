@@ -1,6 +1,7 @@
 package dev.ariadne.requests.spring;
 
 import jakarta.servlet.ServletException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,12 +11,33 @@ import org.springframework.mock.web.MockServletConfig;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.mvc.condition.AbstractRequestCondition;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** The controllers of a context, and a dispatcher that sends replayed requests to them. */
 final class MvcEndpoints {
     private final WebApplicationContext context;
     private @Nullable DispatcherServlet dispatcher;
+
+    /** @param route the HTTP method and the path */
+    private record Mapping(String route, RequestMappingInfo info, HandlerMethod handler) {
+        /** Returns the route. If several handlers share it, their conditions distinguish them, as in {@code POST /orders params [draft]}. */
+        String nameAmong(List<Mapping> all) {
+            if (all.stream().filter(other -> other.route.equals(route)).count() == 1) {
+                return route;
+            }
+            return route
+                    + describe("params", info.getParamsCondition())
+                    + describe("headers", info.getHeadersCondition())
+                    + describe("consumes", info.getConsumesCondition())
+                    + describe("produces", info.getProducesCondition());
+        }
+
+        private static String describe(String label, AbstractRequestCondition<?> condition) {
+            return condition.isEmpty() ? "" : " " + label + " " + condition;
+        }
+    }
 
     MvcEndpoints(WebApplicationContext context) {
         this.context = context;
@@ -26,21 +48,44 @@ final class MvcEndpoints {
     }
 
     List<String> writes() {
-        return List.copyOf(handlers().keySet());
+        List<Mapping> all = mappings();
+        return all.stream()
+                .map(mapping -> mapping.nameAmong(all))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
-    /** Returns the handler of each write endpoint. */
+    /** Returns the name of the endpoint that a request has reached. */
+    String nameOf(String route, HandlerMethod handler) {
+        List<Mapping> all = mappings();
+        return all.stream()
+                .filter(mapping -> mapping.route.equals(route)
+                        && mapping.handler.getMethod().equals(handler.getMethod())
+                        && mapping.handler.getBeanType().equals(handler.getBeanType()))
+                .findFirst()
+                .map(mapping -> mapping.nameAmong(all))
+                .orElse(route);
+    }
+
+    /** Returns one handler for each method and path. */
     Map<String, HandlerMethod> handlers() {
         Map<String, HandlerMethod> handlers = new TreeMap<>();
+        mappings().forEach(mapping -> handlers.put(mapping.route, mapping.handler));
+        return handlers;
+    }
+
+    private List<Mapping> mappings() {
+        List<Mapping> all = new ArrayList<>();
         for (RequestMappingHandlerMapping mapping :
                 context.getBeansOfType(RequestMappingHandlerMapping.class).values()) {
             mapping.getHandlerMethods()
                     .forEach((info, handler) -> info.getMethodsCondition().getMethods().stream()
                             .filter(method -> isWrite(method.name()))
                             .forEach(method -> info.getPatternValues()
-                                    .forEach(path -> handlers.put(method + " " + path, handler))));
+                                    .forEach(path -> all.add(new Mapping(method + " " + path, info, handler)))));
         }
-        return handlers;
+        return all;
     }
 
     DispatcherServlet dispatcher() {

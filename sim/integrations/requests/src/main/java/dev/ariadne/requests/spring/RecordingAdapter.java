@@ -99,8 +99,8 @@ final class RecordingAdapter implements HandlerAdapter, Ordered {
                 || !MvcEndpoints.isWrite(request.getMethod())) {
             return adapter.handle(request, response, handler);
         }
-        String endpoint =
-                request.getMethod() + " " + request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
+        String route = request.getMethod() + " " + request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
+        String endpoint = endpoints.nameOf(route, (HandlerMethod) handler);
         if (String.valueOf(request.getContentType()).startsWith("multipart/")) {
             recorder.skip(endpoint, Call.Obstacle.MULTIPART);
             return adapter.handle(request, response, handler);
