@@ -58,7 +58,7 @@ final class Overlay {
 
     boolean hides(String path) {
         Path absolute = files.absolute(path);
-        return project != null && project.contains(absolute) ? project.hides(absolute) : !isReal(absolute);
+        return (project != null && project.contains(absolute)) ? project.hides(absolute) : !isReal(absolute);
     }
 
     private boolean isReal(Path path) {
