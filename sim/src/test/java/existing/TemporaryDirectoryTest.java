@@ -29,7 +29,7 @@ class TemporaryDirectoryTest {
         AtomicBoolean exists = new AtomicBoolean();
         Sim finished = Simulator.play(
                 sim -> {
-                    Machine machine = sim.machine("localhost").property("java.io.tmpdir", directory);
+                    Machine machine = Simulator.of(sim).machine("localhost").property("java.io.tmpdir", directory);
                     new TestProcess("Test", () -> exists.set(Files.exists(Path.of(directory))), PROJECT, "/home", 1)
                             .startOn(machine);
                     sim.runFor(Duration.ofSeconds(1));
