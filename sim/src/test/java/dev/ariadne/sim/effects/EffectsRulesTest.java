@@ -50,6 +50,13 @@ class EffectsRulesTest {
     }
 
     @Test
+    void random_value_after_a_prefix_may_begin_with_a_slash() {
+        assertThat(differences(app -> app.handle(id -> app.insert(
+                        "account", "name", id, "secret", "aes:" + (app.isHit ? "/" : "") + app.random.nextInt()))))
+                .isEmpty();
+    }
+
+    @Test
     void credit_to_the_wrong_one_of_two_equal_shared_accounts_is_found() {
         assertFinds("POST /0 left wrong values in account", (app, strikes) -> {
             var right = app.insert("account", "balance", 0);
