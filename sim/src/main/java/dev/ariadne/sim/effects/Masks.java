@@ -37,7 +37,8 @@ final class Masks implements Serializable {
     private static final Pattern WORD = Pattern.compile("[^\\s,;:&=?/|\"'()\\[\\]]+");
 
     /** Matches adjacent hidden words. A random value in Base64 can also begin or end with a separator. */
-    private static final Pattern HIDDEN_WORDS = Pattern.compile("(?:(?<![\\w}>/=])[/=]++)?\\*(?:[^\\w{<]*\\*)*+(?:[/=]++$)?");
+    private static final Pattern HIDDEN_WORDS =
+            Pattern.compile("(?:(?<![\\w}>/=])[/=]++)?\\*(?:[^\\w{<]*\\*)*+(?:[/=]++$)?");
 
     /** A word of a varying column is compared only if this many trials agree on it. Fewer could agree by chance. */
     private static final int STABLE_TRIALS_MIN = 4;
