@@ -51,7 +51,7 @@ final class StepDisk implements Workers {
     private final Cursor cursor = new Cursor();
     private final Deque<Result> results = new ArrayDeque<>();
 
-    /** Runs the queued jobs; null if there are none. */
+    /** The task that runs the queued jobs, or null if no job is queued. */
     private @Nullable Runnable batch;
 
     /** The event of the trace in which the oldest queued job was submitted. */

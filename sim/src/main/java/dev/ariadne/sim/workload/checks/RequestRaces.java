@@ -147,7 +147,7 @@ final class RequestRaces {
                 any -> hasJitter && draws.nextInt(JITTER_ONE_IN) == 0 ? draws.nextLong(2 * HOLD_PER_STATEMENT) : 0);
     }
 
-    /** Starts the second request when the first one is held at a statement. The other held statement is 0 if there is none. */
+    /** Starts the second request when the first one is held at a statement. If {@code alsoHeld} is 0, no further statement is held. */
     private void hold(List<Integer> steps, int held, int alsoHeld) {
         int longest = Math.max(statementsOf(steps.get(0)), statementsOf(steps.get(1)));
         long hold = Math.min(HOLD_MAX, HOLD_MIN + HOLD_PER_STATEMENT * longest);
