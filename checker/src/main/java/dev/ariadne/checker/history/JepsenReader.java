@@ -162,14 +162,19 @@ public final class JepsenReader {
             more = source.read(event);
         }
         event.forgetOthers();
-        return new Readings(recording(more), strict == null ? null : strictReading(strict));
+        Recording usual = recording(more);
+        return new Readings(
+                usual,
+                strict == null ? null : strictReading(strict),
+                warnings.values().stream().findFirst().orElse(null));
     }
 
     /** Returns null if the reading is malformed, and therefore not plausible. */
     private Readings.@Nullable Strict strictReading(OperationRecords.StrictEvents strict) {
         JepsenReader reader = new JepsenReader(strict.events(), keyed, false);
         try {
-            return new Readings.Strict(reader.recording(reader.source.read(reader.event)), strict.doubt());
+            return new Readings.Strict(
+                    reader.recording(reader.source.read(reader.event)), strict.doubt(), strict.isProbable());
         } catch (EdnException e) {
             return null;
         }
@@ -182,7 +187,7 @@ public final class JepsenReader {
         }
         History history = recorder.history();
         List<String> remarks = new ArrayList<>(clock.remarks());
-        remarks.addAll(warnings.values());
+        warnings.values().forEach(warning -> remarks.add("warning: " + warning));
         return new Recording(late ? KeyedValues.apart(history) : history, remarks);
     }
 
@@ -331,8 +336,7 @@ public final class JepsenReader {
         if (!(event.type instanceof Keyword) && response.deniesEffect()) {
             throw error(cause + "; " + remedy + ", or remove the member");
         }
-        warnAboutSuccess(
-                "warning: " + error(cause).getMessage() + "; all such events count as successful, so " + remedy);
+        warnAboutSuccess(error(cause).getMessage() + "; all such events count as successful, so " + remedy);
     }
 
     /**
@@ -349,7 +353,7 @@ public final class JepsenReader {
         if (answer instanceof Map && UnknownMembers.statesMismatch(doubt) && !(event.type instanceof Keyword)) {
             throw error(cause + "; " + remedy);
         }
-        warnAboutSuccess("warning: " + error(cause).getMessage() + "; all such events count as swaps, so " + remedy);
+        warnAboutSuccess(error(cause).getMessage() + "; all such events count as swaps, so " + remedy);
     }
 
     private boolean hasOutcomeField() {

@@ -53,7 +53,7 @@ final class OperationRecords {
     static final List<String> AMBIGUOUS_OUTPUT = List.of("response", "reply", "resp", "res", "out");
 
     /** The events of the stricter reading, and the first ambiguity that distinguishes it. See {@link Readings}. */
-    record StrictEvents(EventSource events, String doubt) {}
+    record StrictEvents(EventSource events, String doubt, boolean isProbable) {}
 
     /** The events of both readings. */
     record Events(EventSource usual, @Nullable StrictEvents strict) {}
@@ -130,6 +130,7 @@ final class OperationRecords {
             }
         }
         EventSource usual = events(records, responses, outcomes);
+        boolean lacksSuccess = lacksSuccess(responses, outcomes);
         String doubt = null;
         for (int i = 0; i < records.size(); i++) {
             RecordedResponse response = responses.get(i);
@@ -144,7 +145,23 @@ final class OperationRecords {
                 doubt = doubt == null ? response.doubt() : doubt;
             }
         }
-        return new Events(usual, doubt == null ? null : new StrictEvents(events(records, responses, outcomes), doubt));
+        return new Events(
+                usual,
+                doubt == null ? null : new StrictEvents(events(records, responses, outcomes), doubt, lacksSuccess));
+    }
+
+    /** Returns whether no read or no update counts as successful, although a read has returned a written value. */
+    private static boolean lacksSuccess(List<RecordedResponse> responses, List<Outcome> outcomes) {
+        boolean hasRead = false;
+        boolean hasUpdate = false;
+        for (int i = 0; i < responses.size(); i++) {
+            if (outcomes.get(i) == Outcome.OK) {
+                boolean isRead = READS.contains(responses.get(i).function());
+                hasRead |= isRead || responses.get(i).isCas();
+                hasUpdate |= !isRead;
+            }
+        }
+        return !(hasRead && hasUpdate) && responses.stream().anyMatch(RecordedResponse::returnsWrittenValue);
     }
 
     private List<RecordedResponse> returned(List<RawEvent> records, List<RecordedResponse> responses) {

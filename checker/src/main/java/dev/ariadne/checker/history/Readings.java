@@ -10,16 +10,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param usual the reading that the public readers return
  * @param strict the reading in which those operations have succeeded, or null if the file has no such operation
+ * @param warning the first warning about an unclear record, which begins with its position, or null if there is none
  */
 @Internal
-public record Readings(Recording usual, @Nullable Strict strict) {
-    /** The stricter reading. {@code doubt} names the line and the member of the first record that it changes. */
-    public record Strict(Recording recording, String doubt) {}
+public record Readings(
+        Recording usual, @Nullable Strict strict, @Nullable String warning) {
+    /**
+     * The stricter reading.
+     *
+     * @param doubt names the line and the member of the first record that this reading changes
+     * @param isProbable whether the usual reading has no successful read or no successful update, although a read has
+     *     returned a written value; the file then probably has an unknown spelling of success
+     */
+    public record Strict(Recording recording, String doubt, boolean isProbable) {}
 
     /** Applies a conversion to both readings. */
     public Readings map(UnaryOperator<Recording> conversion) {
         return new Readings(
                 conversion.apply(usual),
-                strict == null ? null : new Strict(conversion.apply(strict.recording), strict.doubt));
+                strict == null ? null : new Strict(conversion.apply(strict.recording), strict.doubt, strict.isProbable),
+                warning);
     }
 }

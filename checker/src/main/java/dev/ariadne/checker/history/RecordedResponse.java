@@ -410,13 +410,12 @@ final class RecordedResponse {
                     case UNKNOWN -> "indeterminate";
                 };
         if (doubt != null) {
-            return "warning: " + doubt() + "; " + counts;
+            return doubt() + "; " + counts;
         }
         if (ignored == null || outcome != Outcome.OK || (has(SUCCESS) && !isCas())) {
             return null;
         }
-        return "warning: "
-                + error("the member " + text(ignored) + " is ignored, and " + counts)
+        return error("the member " + text(ignored) + " is ignored, and " + counts)
                         .getMessage() + "; if that member states the outcome, add "
                 + source.field(isCas() ? "swapped" : "status");
     }

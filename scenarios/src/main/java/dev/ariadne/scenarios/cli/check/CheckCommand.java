@@ -100,11 +100,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         }
 
         static End of(Verdict verdict, History history) {
-            return switch (verdict.answer()) {
-                case LINEARIZABLE -> OutcomeCounts.of(history).succeeded() == 0 ? UNKNOWN : LINEARIZABLE;
-                case NOT_LINEARIZABLE -> NOT_LINEARIZABLE;
-                case UNKNOWN -> UNKNOWN;
-            };
+            return of(decision(verdict, history));
         }
 
         static End of(Decision decision) {
@@ -163,6 +159,9 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
 
     @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
     private boolean byTime;
+
+    @Option(names = "--strict", description = "Reject a record whose outcome is unclear, instead of warning about it.")
+    private boolean isStrict;
 
     @Option(
             names = "--failed-cas",
@@ -251,7 +250,8 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--initial, --budget, --failed-cas and --nil-read do not apply to " + modelName);
         }
-        TransactionCheck check = new TransactionCheck(modelName, level, workload.options(), byTime);
+        TransactionCheck check =
+                new TransactionCheck(modelName, level, workload.options(), new HistoryInput(false, byTime, isStrict));
         return all((file, name) -> {
             TransactionReport report = check.check(file);
             TransactionCheck.print(prefix(name), report, !noCertificate, out());
@@ -270,14 +270,14 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         }
         RegisterLevel wanted = new RegisterLevel(levelName, first, options.nilRead() == NilRead.ABSENT);
         return all((file, name) -> {
-            Readings readings = new HistoryInput(independent, byTime).read(file, false);
+            Readings readings = new HistoryInput(independent, byTime, isStrict).read(file, false);
             Recording recording = readings.usual();
             if (recording.history().operations().isEmpty()) {
                 return refuse(name + NOTHING);
             }
             if (readings.strict() != null) {
                 PrintWriter silent = new PrintWriter(Writer.nullWriter());
-                HistoryInput.requireOneVerdict(
+                recording = HistoryInput.compareReadings(
                         readings,
                         wanted.check("", recording.history(), false, silent),
                         strict -> wanted.check("", strict.history(), false, silent));
@@ -374,7 +374,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         History history;
         EngineVerdicts verdicts;
         try (CheckProgress progress = new CheckProgress(name, err())) {
-            Readings readings = new HistoryInput(independent, byTime).read(file, given.keyed(), first);
+            Readings readings = new HistoryInput(independent, byTime, isStrict).read(file, given.keyed(), first);
             recording = readings.usual();
             history = recording.history();
             if (history.operations().isEmpty()) {
@@ -382,10 +382,10 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             }
             model = withInitialState(given, history);
             verdicts = verdicts(model.partitions(history), engines, progress);
-            HistoryInput.requireOneVerdict(readings, End.of(verdicts.verdict(), history), strict -> {
+            recording = HistoryInput.compareReadings(readings, decision(verdicts.verdict(), history), strict -> {
                 List<Partition> partitions =
                         withInitialState(given, strict.history()).partitions(strict.history());
-                return End.of(verdicts(partitions, engines, progress).verdict(), strict.history());
+                return decision(verdicts(partitions, engines, progress).verdict(), strict.history());
             });
         }
         String disagreement = verdicts.disagreement();
@@ -396,6 +396,14 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         recording = withReadWarning(recording, end);
         recording.remarks().forEach(out()::println);
         return explain(name, model, recording, verdicts.verdict(), end);
+    }
+
+    private static Decision decision(Verdict verdict, History history) {
+        return switch (verdict.answer()) {
+            case LINEARIZABLE -> OutcomeCounts.of(history).succeeded() == 0 ? Decision.UNKNOWN : Decision.HOLDS;
+            case NOT_LINEARIZABLE -> Decision.BROKEN;
+            case UNKNOWN -> Decision.UNKNOWN;
+        };
     }
 
     private Model<?> withInitialState(Model<?> model, History history) {

@@ -59,7 +59,7 @@ public final class ConvertCommand extends BaseCommand implements Callable<Intege
         String name = HistoryInput.name(file);
         try {
             boolean keyed = independent || to == Notation.porcupine;
-            Readings readings = new HistoryInput(keyed, byTime).read(file, keyed);
+            Readings readings = new HistoryInput(keyed, byTime, false).read(file, keyed);
             Readings.Strict strict = readings.strict();
             if (strict != null) {
                 err().println("warning: " + strict.doubt() + "; such operations are written as indeterminate");

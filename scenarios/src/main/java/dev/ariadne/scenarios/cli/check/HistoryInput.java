@@ -5,6 +5,7 @@ import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.history.KeyedValues;
 import dev.ariadne.checker.history.Readings;
 import dev.ariadne.checker.history.Recording;
+import dev.ariadne.checker.transaction.model.Decision;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param independent whether values are pairs {@code [key value]}, or null to infer it
  * @param byTime whether to sort events by time
+ * @param isStrict whether an unclear record is an error instead of a warning
  */
-record HistoryInput(@Nullable Boolean independent, boolean byTime) {
+record HistoryInput(@Nullable Boolean independent, boolean byTime, boolean isStrict) {
     static final String STANDARD_INPUT = "-";
 
-    /** Reports that the verdict depends on an ambiguous record. The message begins with the record's position. */
+    /** Reports an ambiguous record. The message begins with the record's position. */
     static final class AmbiguousHistoryException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -46,25 +48,42 @@ record HistoryInput(@Nullable Boolean independent, boolean byTime) {
         Readings readings = file.equals(STANDARD_INPUT)
                 ? JepsenReader.readings(name(file), System.in, paired, byTime)
                 : JepsenReader.readings(Path.of(file), paired, byTime);
+        if (isStrict && readings.warning() != null) {
+            throw new AmbiguousHistoryException(readings.warning() + " (--strict makes this warning an error)");
+        }
         return paired || independent != null ? readings : readings.map(each -> inferKeys(each, initial));
     }
 
-    /** Rejects a file whose stricter reading has another verdict than its usual reading, which has {@code usual}. */
-    static <V> void requireOneVerdict(Readings readings, V usual, Function<Recording, V> check) {
+    /**
+     * Compares the decision for the usual reading with that for the stricter reading. A correct system can produce a
+     * history that passes only in the usual reading, so that difference is normally not an error.
+     *
+     * @return the usual reading, with a warning if it passes and the stricter reading does not
+     * @throws AmbiguousHistoryException if the decisions differ, and the usual reading has checked almost nothing
+     */
+    static Recording compareReadings(Readings readings, Decision usual, Function<Recording, Decision> check) {
         Readings.Strict strict = readings.strict();
-        if (strict == null) {
-            return;
+        if (strict == null || usual == Decision.BROKEN) {
+            return readings.usual();
         }
-        V other;
+        Decision other;
         try {
             other = check.apply(strict.recording());
         } catch (IllegalArgumentException e) {
-            return; // the model cannot have returned such results, so the operations have not succeeded
+            return readings
+                    .usual(); // the model cannot have returned such results, so the operations have not succeeded
         }
-        if (!other.equals(usual)) {
+        if (other != usual && (usual == Decision.UNKNOWN || strict.isProbable())) {
             throw new AmbiguousHistoryException(
                     strict.doubt() + "; the verdict depends on whether such operations have succeeded");
         }
+        if (other != Decision.BROKEN) {
+            return readings.usual();
+        }
+        List<String> remarks = new ArrayList<>(readings.usual().remarks());
+        remarks.add("warning: the history has a violation if the operations with unclear records have succeeded;"
+                + " --strict rejects such records");
+        return new Recording(readings.usual().history(), remarks);
     }
 
     private static Recording inferKeys(Recording recording, @Nullable Object initial) {

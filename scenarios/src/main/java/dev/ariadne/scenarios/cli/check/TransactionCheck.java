@@ -33,9 +33,9 @@ final class TransactionCheck {
     private final @Nullable ObjectKind kind;
     private final ConsistencyModel level;
     private final WorkloadOptions options;
-    private final boolean byTime;
+    private final HistoryInput input;
 
-    TransactionCheck(String model, @Nullable String level, WorkloadOptions options, boolean byTime) {
+    TransactionCheck(String model, @Nullable String level, WorkloadOptions options, HistoryInput input) {
         this.model = model;
         this.kind = Stream.of(ObjectKind.values())
                 .filter(each -> each.title().equals(model))
@@ -46,22 +46,22 @@ final class TransactionCheck {
         }
         this.level = level == null ? ConsistencyModel.STRICT_SERIALIZABLE : ConsistencyModel.named(level);
         this.options = options;
-        this.byTime = byTime;
+        this.input = input;
     }
 
     /** Checks a file or standard input. */
     TransactionReport check(String file) throws IOException {
-        if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null && !byTime) {
+        if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null && !input.byTime() && !input.isStrict()) {
             TransactionHistory history = TransactionReader.readDirectly(Path.of(file), kind);
             if (history != null) {
                 return isolation(history);
             }
         }
-        Readings readings = new HistoryInput(false, byTime).read(file, false);
+        Readings readings = input.read(file, false);
         TransactionReport report = check(readings.usual());
-        HistoryInput.requireOneVerdict(
+        Recording recording = HistoryInput.compareReadings(
                 readings, report.decision(), strict -> check(strict).decision());
-        return report;
+        return recording.remarks().equals(readings.usual().remarks()) ? report : check(recording);
     }
 
     private TransactionReport check(Recording recording) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that an ambiguous record is an error only if the verdict depends on it. */
+/** Tests that an ambiguous record causes a warning, and is an error only if a pass would check almost nothing. */
 class CheckAmbiguityTest extends CheckFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -25,17 +25,56 @@ class CheckAmbiguityTest extends CheckFixture {
         assertThat(out.toString()).containsPattern("warning: .*history.edn:[12]:1: ");
     }
 
+    /** The second write may have failed, and the history is then correct. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        "attempt":1     | "status":"fine"      | 2 | register
-        "attempt":1     | "ok":true,"error":{} | 2 | register
-        "attempt":1     | "error":""           | 2 | register
-        "status":"fine" | "status":"fine"      | 1 | register
-        "status":"fine" | "status":"fine"      | 1 | register --level sequential
+        "status":"busy"      | register
+        "status":"busy"      | register --level sequential
+        "ok":true,"error":{} | register
+        "error":""           | register
         """)
-    void record_that_may_hide_a_violation_is_an_error(String usual, String ofSecondWrite, int line, String model)
+    void record_that_may_hide_a_violation_is_an_error_only_with_the_strict_option(String ofSecondWrite, String model)
             throws IOException {
-        assertThat(check(history(usual, ofSecondWrite, 1), "--model " + model)).isEqualTo(2);
+        String history = history("\"attempt\":1", ofSecondWrite, 1);
+        assertThat(check(history, "--model " + model)).isZero();
+        assertThat(out.toString()).contains("history.edn:2:1: ", "warning: the history has a violation if");
+
+        assertThat(check(history, "--strict --model " + model)).isEqualTo(2);
+        assertThat(err.toString()).startsWith(directory.resolve("history.edn") + ":2:1: ");
+    }
+
+    @Test
+    void function_without_a_success_keeps_the_verdict() throws IOException {
+        String history = """
+                {"op":"write","value":1,"call":1,"return":2,"status":"ok"}
+                {"op":"cas","value":[1,2],"call":3,"return":4,"status":"busy"}
+                {"op":"read","value":1,"call":5,"return":6,"status":"ok"}
+                """;
+        assertThat(check(history, "--model cas-register")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "1, 1"})
+    void strict_option_accepts_clear_records(int read, int exitCode) throws IOException {
+        assertThat(check(history("\"error\":\"\"", "\"error\":\"\"", read), "--strict --model register"))
+                .isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fine, fine, 1, register",
+        "fine, fine, 1, register --level sequential",
+        "fine, ok, 1, register",
+        "ok, fine, 3, register"
+    })
+    void unknown_spelling_of_success_is_an_error(String ofWrites, String ofRead, int line, String model)
+            throws IOException {
+        String history = """
+                {"op":"write","value":1,"call":1,"return":2,"status":"%1$s"}
+                {"op":"write","value":2,"call":3,"return":4,"status":"%1$s"}
+                {"op":"read","value":1,"call":5,"return":6,"status":"%2$s"}
+                """.formatted(ofWrites, ofRead);
+        assertThat(check(history, "--model " + model)).isEqualTo(2);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString())
                 .startsWith(directory.resolve("history.edn") + ":" + line + ":1: ")
@@ -92,13 +131,16 @@ class CheckAmbiguityTest extends CheckFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0", "7, 2"})
-    void transactions_are_checked_under_both_readings(int read, int exitCode) throws IOException {
+    @CsvSource({"1, false", "7, true"})
+    void transactions_are_checked_under_both_readings(int read, boolean mayHaveViolation) throws IOException {
         String history = """
                 {"op":"txn","input":[["w",1,1]],"output":[["w",1,1]],"call":1,"return":2}
                 {"op":"txn","input":[["r",1,null]],"output":[["r",1,%s]],"call":3,"return":4,"status":"fine"}
                 """;
-        assertThat(check(history.formatted(read), "--model rw-register")).isEqualTo(exitCode);
+        assertThat(check(history.formatted(read), "--model rw-register")).isZero();
+        assertThat(out.toString().contains("the history has a violation if")).isEqualTo(mayHaveViolation);
+        assertThat(check(history.formatted(read), "--strict --model rw-register"))
+                .isEqualTo(2);
     }
 
     private static String history(String usual, String ofSecondWrite, int read) {
