@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import java.security.PrivilegedExceptionAction;
+import javax.security.auth.Subject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -106,6 +108,23 @@ final class Examples {
         void adds() throws Exception {
             send(post("/bonus?add=1"));
             send(post("/ceremony"));
+        }
+    }
+
+    @ContextConfiguration(classes = Office.class)
+    static class WithSubject extends Base {
+        @Test
+        void signs() throws Exception {
+            PrivilegedExceptionAction<Integer> request = () -> send(post("/signatures"));
+            assertThat(Subject.doAs(new Subject(), request)).isEqualTo(200);
+        }
+    }
+
+    @ContextConfiguration(classes = Office.class)
+    static class Costly extends Base {
+        @Test
+        void reports() throws Exception {
+            send(post("/reports"));
         }
     }
 

@@ -111,14 +111,22 @@ class RequestsModeTest {
     }
 
     @Test
-    void finding_fails_a_strict_build_and_replays_until_it_is_fixed() {
+    void finding_fails_a_strict_build_and_replays_until_it_is_fixed() throws IOException {
         String report = run(Examples.Points.class, "sim.strict=true").get(0);
         assertThat(report).containsPattern("course.points +2 +1");
+
+        assertThat(Path.of("target/sim/summary.html"))
+                .content()
+                .contains("<td data-side=\"actual\"><code>1</code>", "<table class=\"sides\">");
+        Path plan = BuildTool.top().resolve(find("-Dsim.plan=([^\\s']+)", report));
+        String annotated = Files.readString(plan) + "# a remark of the user\n";
+        Files.writeString(plan, annotated);
 
         assertThat(run(Examples.Points.class, optionsOf("Replay", report)))
                 .singleElement()
                 .asString()
                 .contains(find("(Finding .* hash \\w+)", report));
+        assertThat(plan).hasContent(annotated);
         assertThat(run(Examples.Points.class, optionsOf("Verify", report)))
                 .singleElement()
                 .asString()
@@ -136,7 +144,8 @@ class RequestsModeTest {
         String report = run(Examples.Bonus.class, "sim.strict=true").get(0);
         assertThat(report).startsWith("Wrong data: a race of two requests POST /bonus params [add] leaves");
         assertThat(summary())
-                .contains("Ariadne checked 0 of 12 write endpoints: 1 finding")
+                .contains("Ariadne checked 1 of 12 write endpoints: 1 finding")
+                .containsPattern("POST /bonus params \\[add] .*, only against its own copy")
                 .containsPattern("No simulated test calls it.*\n  DELETE.*\n  POST /bonus params \\[reset]\n");
 
         System.setProperty("school.unstable", "true");
@@ -179,6 +188,37 @@ class RequestsModeTest {
                 .flatMap(JvmResults::requests)
                 .singleElement()
                 .matches(requests -> !requests.hasChecked());
+    }
+
+    @Test
+    void build_without_an_ordinary_test_and_without_the_plugin_fails() {
+        assertThat(run(School.class)).singleElement().asString().contains("checked no write endpoint");
+    }
+
+    @Test
+    void endpoint_without_a_turn_is_listed_because_the_time_ran_out() throws IOException {
+        assertThat(run(Examples.Costly.class, "sim.cpu=1s"))
+                .singleElement()
+                .asString()
+                .contains("checked no write endpoint");
+
+        assertThat(summary()).containsPattern("Not checked: The time ran out.*\n  POST /reports\n");
+    }
+
+    @Test
+    void shard_checks_only_its_part_of_the_endpoints() throws IOException {
+        assertThat(run(Examples.All.class, "sim.shard=6/6")).isEmpty();
+
+        assertThat(summary())
+                .contains("Checked\n  POST /seats (2 of 2 calls", "Ariadne checked 1 of 9")
+                .containsPattern("It belongs to another shard.(\n  POST .*){5}\nNot");
+    }
+
+    @Test
+    void replay_has_the_jaas_subject_of_the_test() throws IOException {
+        assertThat(run(Examples.WithSubject.class)).isEmpty();
+
+        assertThat(summary()).contains("Checked\n  POST /signatures");
     }
 
     private static void createWitness(String url) throws SQLException {

@@ -26,9 +26,9 @@ record MissingConstraint(String table, List<String> columns, boolean isQueried) 
      *
      * @param added the rows of {@code actual} that did not exist at the start
      * @param legal the rows after each serial order
-     * @param queries a service usually looks for a duplicate before it inserts a row, and that query names the columns
+     * @param statements a service usually looks for a duplicate before it inserts a row, and that query names the columns
      */
-    static Optional<MissingConstraint> find(Counts actual, Counts added, List<Counts> legal, List<String> queries) {
+    static Optional<MissingConstraint> find(Counts actual, Counts added, List<Counts> legal, List<String> statements) {
         List<Row> rows = added.copies().toList();
         for (int index = 0; index < rows.size(); index++) {
             Row row = rows.get(index);
@@ -38,7 +38,7 @@ record MissingConstraint(String table, List<String> columns, boolean isQueried) 
                                 && !column.contains("/")
                                 && !row.wholeValueOf(column).contains(StoredRow.TIME))
                         .toList();
-                Stream<MissingConstraint> ofQueries = queries.stream()
+                Stream<MissingConstraint> ofQueries = statements.stream()
                         .map(query -> conditionOf(query, row.table()))
                         .map(words -> equal.stream().filter(words::contains).toList())
                         .map(columns -> new MissingConstraint(row.table(), columns, /* isQueried= */ true));
@@ -55,10 +55,10 @@ record MissingConstraint(String table, List<String> columns, boolean isQueried) 
         return Optional.empty();
     }
 
-    /** Returns the words that follow WHERE, or none if the query does not name the table. */
+    /** Returns the words that follow WHERE, or none if the statement is not a query of the table. */
     private static Set<String> conditionOf(String query, String table) {
         List<String> words = WORDS.splitToList(Ascii.toLowerCase(query));
-        return words.contains(table.substring(table.lastIndexOf('.') + 1))
+        return words.contains("select") && words.contains(table.substring(table.lastIndexOf('.') + 1))
                 ? words.stream().dropWhile(word -> !word.equals("where")).collect(Collectors.toSet())
                 : Set.of();
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -90,9 +91,9 @@ public final class SerialOutcomes {
     /**
      * Returns the difference from the closest of the permitted orders, or nothing if the rows are right.
      *
-     * @param queries the queries of the first request, whose conditions suggest the columns of a missing constraint
+     * @param statements the SQL of the first request, which suggests the purpose of a table and the columns of a missing constraint
      */
-    public Optional<Mismatch> compare(List<Table> end, List<String> permitted, List<String> queries) {
+    public Optional<Mismatch> compare(List<Table> end, List<String> permitted, List<String> statements) {
         return SimThread.simulate(() -> {
             Set<String> unstable = findUnstableTables();
             Counts actual = changesOf(end).map(masks()::apply).filter(row -> !unstable.contains(row.table()));
@@ -110,7 +111,7 @@ public final class SerialOutcomes {
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
-            return Optional.of(mismatchOf(closest, doubtAbout(closest.diff, end, queries)));
+            return Optional.of(mismatchOf(closest, doubtAbout(closest.diff, end, statements)));
         });
     }
 
@@ -180,12 +181,12 @@ public final class SerialOutcomes {
     }
 
     /** Says when a difference is harmless and when it is a bug. Returns nothing if it is certainly a bug. */
-    private Optional<String> doubtAbout(RowDiff diff, List<Table> end, List<String> queries) {
+    private Optional<String> doubtAbout(RowDiff diff, List<Table> end, List<String> statements) {
         if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
             return Optional.empty();
         }
         Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);
-        if (extra.stream().allMatch(Vocabulary::isLog)) {
+        if (extra.stream().allMatch(table -> isLog(table, statements))) {
             return Optional.of(
                     "This is harmless if the table logs attempts. It is a bug if each row must stand for one change.");
         } else if (!schema.isGenerated) {
@@ -194,7 +195,7 @@ public final class SerialOutcomes {
         List<MissingConstraint> constraints = new ArrayList<>();
         for (int index = 0; index < start.size(); index++) {
             Table table = end.get(index);
-            if (extra.contains(table.name()) && !Vocabulary.isLog(table.name())) {
+            if (extra.contains(table.name()) && !isLog(table.name(), statements)) {
                 Counts old =
                         countsOf(table, HashMultiset.create(start.get(index).rows()));
                 Counts actual = countsOf(table, LinkedHashMultiset.create(table.rows()));
@@ -203,7 +204,7 @@ public final class SerialOutcomes {
                                 samples.values().stream().flatMap(List::stream))
                         .map(changes ->
                                 old.plus(changes.filter(row -> row.table().equals(table.name()))));
-                MissingConstraint.find(actual, actual.minus(old).positive(), legal.toList(), queries)
+                MissingConstraint.find(actual, actual.minus(old).positive(), legal.toList(), statements)
                         .ifPresent(constraints::add);
             }
         }
@@ -212,6 +213,13 @@ public final class SerialOutcomes {
                 : Optional.of(
                         "The schema of this test is generated. This is harmless if the production schema has the constraint "
                                 + MissingConstraint.describe(constraints) + ". Otherwise, it is a bug.");
+    }
+
+    /** A log only grows, so a table that the request updates holds state, whatever its name is. hawkBit's {@code sp_action} is such a table. */
+    private static boolean isLog(String table, List<String> statements) {
+        Pattern update = Pattern.compile(
+                "(?i)\\bupdate\\s+(\\S+\\.)?\\W?" + Pattern.quote(table.substring(table.lastIndexOf('.') + 1)) + "\\b");
+        return Vocabulary.isLog(table) && statements.stream().noneMatch(update.asPredicate());
     }
 
     private static Mismatch mismatchOf(Candidate closest, Optional<String> doubt) {

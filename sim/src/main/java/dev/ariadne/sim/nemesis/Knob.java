@@ -187,6 +187,7 @@ public enum Knob {
     SAVED_BATCH_RUNS("saved.batch-runs", "The number of runs of the batch that found the failure."),
     SAVED_RACING_DATA("saved.racing-data", "The variables at which the failure needs a thread switch."),
     SAVED_CALLS("saved.calls.*", "A call of a test that `-Dsim.all=requests` replays in the run."),
+    SAVED_SCOPE("saved.scope", "The kinds of experiments that those calls get."),
     SAVED_EXPLORED_CALL("saved.explored-call", "The call whose replays have shown the finding."),
     SAVED_EXPERIMENT("saved.experiment", "The race or the failure of that call that has shown the finding."),
     SAVED_TABLES("saved.tables", "The tables whose rows are wrong in that finding.");

@@ -194,6 +194,11 @@ public final class Page {
         return String.join("\n", Abbreviation.of(text));
     }
 
+    /** Renders rows and statements as this page does, for another page. That page needs {@link RowsHtml#style}. */
+    public static String excerpt(WrongData.Parts rows, SideBySide statements) {
+        return wrongData(rows) + table(statements);
+    }
+
     private static String wrongData(WrongData.Parts parts) {
         return paragraph("broken", String.join("\n", Abbreviation.of(String.join("\n", parts.introduction()))))
                 + (parts.rows().isEmpty() ? "" : RowsHtml.comparison(parts.rows()))

@@ -12,6 +12,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
 import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.requests.Selection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,7 +113,7 @@ final class Examination {
             String firstGroup = remaining.get(0).group();
             SimulatedTests simulation = new SimulatedTests(setup, null, settings);
             if (settings.mode == Mode.REQUESTS) {
-                RequestRun survey = new RequestRun(List.of(), any -> false);
+                RequestRun survey = new RequestRun(Selection.NONE, any -> false);
                 surveys.add(survey);
                 simulation.recordRequestsTo(survey);
             }
@@ -269,7 +270,7 @@ final class Examination {
                 .map(this::of)
                 .filter(each -> each.hasOnlyFailed() && each.obstacle == null)
                 .toList();
-        if (failed.isEmpty()) {
+        if (failed.isEmpty() || !settings.repeatsFailures()) {
             return;
         }
         Set<String> groups = failed.stream().map(each -> each.test.group()).collect(Collectors.toSet());

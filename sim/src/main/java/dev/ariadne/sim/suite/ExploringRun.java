@@ -17,8 +17,8 @@ import dev.ariadne.sim.suite.requests.AnomalyReport;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.requests.Selection;
 import dev.ariadne.sim.suite.summary.RequestResults;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,13 +35,16 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
                     .orElseThrow();
         }
 
-        /** Saves the plan of the run, and returns the finding with its report. */
-        RequestResults.Finding describe(List<String> remarks) {
-            List<String> report = new ArrayList<>(AnomalyReport.linesOf(anomaly, new ProjectCode(test().type())));
-            report.addAll(remarks);
+        /** Saves the plan of the run, and returns its path. */
+        String savePlan() {
             OutputFolder folder = new OutputFolder("requests");
             String file = anomaly.id() + ".plan";
             folder.write(file, PlanText.write(plan()));
+            return folder.pathOf(file);
+        }
+
+        RequestResults.Finding describe(String planFile, List<String> remarks) {
+            AnomalyReport report = new AnomalyReport(anomaly, new ProjectCode(test().type()), remarks);
             ReplayLine line = run.simulation.runner.replay;
             return new RequestResults.Finding(
                     anomaly.id().toString(),
@@ -49,10 +52,11 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
                     anomaly.headline(),
                     anomaly.subject().endpoints(),
                     test().key(),
-                    report,
+                    report.lines(),
+                    report.html(),
                     hash,
-                    line.with(SimOption.PLAN, folder.pathOf(file)).text(),
-                    line.with(SimOption.VERIFY, folder.pathOf(file)).text());
+                    line.with(SimOption.PLAN, planFile).text(),
+                    line.with(SimOption.VERIFY, planFile).text());
         }
 
         private Plan plan() {
@@ -60,9 +64,10 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
                     .withKnob(Knob.SAVED_FINDING, anomaly.id().toString())
                     .withKnob(Knob.SAVED_EXPERIMENT, anomaly.subject().text())
                     .withKnob(Knob.SAVED_TABLES, String.join(",", anomaly.tables()))
+                    .withKnob(Knob.SAVED_SCOPE, run.requests.selection().scope().name())
                     .withKnob(Knob.SAVED_EXPLORED_CALL, call.text());
             int number = 0;
-            for (CallId each : run.requests.selected()) {
+            for (CallId each : run.requests.selection().calls()) {
                 plan = plan.withKnob(Knob.SAVED_CALLS.named(String.format(Locale.ROOT, "%05d", ++number)), each.text());
             }
             return plan;
@@ -71,11 +76,11 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
 
     static ExploringRun perform(
             Setup setup,
-            List<CallId> calls,
+            Selection selection,
             RunSpec spec,
             Predicate<List<Conclusion>> isSpent,
             SuiteSettings settings) {
-        RequestRun requests = new RequestRun(calls, isSpent);
+        RequestRun requests = new RequestRun(selection, isSpent);
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
         simulation.recordRequestsTo(requests);
         return new ExploringRun(setup, simulation, requests, simulation.runner.run(spec));

@@ -7,7 +7,7 @@ import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.suite.ExploringRun.Sighting;
 import dev.ariadne.sim.suite.requests.Anomaly;
-import dev.ariadne.sim.suite.requests.CallId;
+import dev.ariadne.sim.suite.requests.Selection;
 import dev.ariadne.sim.suite.summary.RequestResults;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class RequestFindings {
     private final SuiteSettings settings;
     private final Duration cpuAtStart = Deadline.cpuTime();
     private final Map<FindingId, Sighting> byId = new LinkedHashMap<>();
-    private final Map<CallId, ExploringRun> solitaryRuns = new HashMap<>();
+    private final Map<Selection, ExploringRun> solitaryRuns = new HashMap<>();
 
     RequestFindings(List<Sighting> sightings, SuiteSettings settings) {
         this.settings = settings;
@@ -76,7 +76,8 @@ final class RequestFindings {
                 .map(each -> "Probably the same bug (" + each.anomaly().id() + "). "
                         + each.anomaly().headline())
                 .toList();
-        return alone(bug.get(0)).describe(remarks);
+        Sighting shown = alone(bug.get(0));
+        return shown.describe(shown.savePlan(), remarks);
     }
 
     /** Returns the same anomaly from a run with only its own test and call, if it occurs there. Such a run replays faster. */
@@ -84,15 +85,17 @@ final class RequestFindings {
         ExploringRun original = sighting.run();
         boolean isLate = settings.deadline.hasPassed()
                 || Deadline.cpuTime().minus(cpuAtStart).compareTo(settings.cpuBudget.dividedBy(ISOLATION_ONE_IN)) > 0;
-        if (original.requests().selected().size() == 1 || (isLate && !solitaryRuns.containsKey(sighting.call()))) {
+        Selection selection = original.requests().selection();
+        Selection own = new Selection(List.of(sighting.call()), selection.scope());
+        if (own.equals(selection) || (isLate && !solitaryRuns.containsKey(own))) {
             return sighting;
         }
         return solitaryRuns
                 .computeIfAbsent(
-                        sighting.call(),
-                        call -> ExploringRun.perform(
+                        own,
+                        key -> ExploringRun.perform(
                                 original.setup().with(List.of(sighting.test())),
-                                List.of(call),
+                                own,
                                 RunSpec.ofSeed(original.result().seed()),
                                 any -> settings.deadline.hasPassed(),
                                 settings))

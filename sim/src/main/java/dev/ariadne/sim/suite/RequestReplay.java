@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.base.Enums;
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.FindingId;
@@ -12,17 +13,19 @@ import dev.ariadne.sim.suite.ExploringRun.Sighting;
 import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.Selection;
 import dev.ariadne.sim.suite.requests.Subject;
 import dev.ariadne.sim.suite.summary.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Replays a finding of {@code -Dsim.all=requests}, or verifies its fix. Both repeat all experiments of the finding's call. */
+/** Replays a finding of {@code -Dsim.all=requests}, or verifies its fix. A verification performs all experiments of the finding's call. */
 final class RequestReplay {
     private final Setup setup;
     private final SuiteSettings settings;
     private final boolean verifies;
+    private final String planFile;
     private final Plan plan;
     private final FindingId id;
     private final CallId call;
@@ -32,7 +35,8 @@ final class RequestReplay {
         this.settings = settings;
         verifies = settings.options.get(SimOption.VERIFY).isPresent();
         SimOption option = verifies ? SimOption.VERIFY : SimOption.PLAN;
-        plan = settings.options.plan(option, settings.options.get(option).orElseThrow(RequestReplay::misuse));
+        planFile = settings.options.get(option).orElseThrow(RequestReplay::misuse);
+        plan = settings.options.plan(option, planFile);
         id = FindingId.of(plan).orElseThrow(RequestReplay::misuse);
         call = CallId.parse(plan.knob(Knob.SAVED_EXPLORED_CALL)).orElseThrow(RequestReplay::misuse);
     }
@@ -54,7 +58,9 @@ final class RequestReplay {
                 lines.add("The fix is not verified, because "
                         + (found.get().anomaly().id().equals(id) ? "the same" : "another") + " finding occurs.");
             }
-            lines.addAll(found.get().describe(List.of()).lines());
+            Sighting sighting = found.get();
+            String file = sighting.anomaly().id().equals(id) ? planFile : sighting.savePlan();
+            lines.addAll(sighting.describe(file, List.of()).lines());
             return failure(lines);
         }
         Optional<String> gap = gapOf(run);
@@ -63,21 +69,28 @@ final class RequestReplay {
                     + call.endpoint() + " has not been checked. " + gap.get()));
         }
         Progress.print((verifies ? "The fix of " + id + " is verified. " : "The finding " + id + " does not occur. ")
-                + "All experiments with " + call.endpoint() + " leave the rows of a serial order.");
+                + (verifies ? "All" : "The saved") + " experiments with " + call.endpoint()
+                + " leave the rows of a serial order.");
         return new Verdict(Outcome.PASSED, true, "", null, null);
     }
 
     private ExploringRun perform() {
+        if (verifies) { // the thread switches of the plan belong to the old code
+            Selection own = new Selection(List.of(call), Selection.Scope.ALL);
+            return ExploringRun.perform(setup, own, RunSpec.ofSeed(plan.seed()), any -> false, settings);
+        }
         List<CallId> calls = plan.knobs().entrySet().stream()
                 .filter(knob -> Knob.SAVED_CALLS.matches(knob.getKey()))
                 .map(knob -> CallId.parse(knob.getValue()).orElseThrow(RequestReplay::misuse))
                 .toList();
-        if (verifies) { // the thread switches of the plan belong to the old code
-            return ExploringRun.perform(setup, calls, RunSpec.ofSeed(plan.seed()), any -> false, settings);
-        }
+        Selection saved = new Selection(
+                calls,
+                Enums.getIfPresent(Selection.Scope.class, plan.knob(Knob.SAVED_SCOPE))
+                        .toJavaUtil()
+                        .orElseThrow(RequestReplay::misuse));
         // The first run of a JVM fills its caches, and the saved run was not a first run either.
-        ExploringRun.perform(setup, calls, RunSpec.replaying(plan), any -> false, settings);
-        return ExploringRun.perform(setup, calls, RunSpec.replaying(plan), any -> false, settings);
+        ExploringRun.perform(setup, saved, RunSpec.replaying(plan), any -> false, settings);
+        return ExploringRun.perform(setup, saved, RunSpec.replaying(plan), any -> false, settings);
     }
 
     /** A partial fix can change the evidence, and can turn wrong data into a question. */

@@ -8,10 +8,13 @@ import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.CallQueue;
 import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.requests.Selection;
+import dev.ariadne.sim.suite.requests.Selection.Scope;
 import dev.ariadne.sim.suite.summary.RequestResults;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Spends a CPU budget on the write requests of the tests. The first seed has listed their calls. Each round then runs the tests of some calls again,
- * in one process, so that they share the start of the application. The first round has one call of each endpoint.
+ * in one process, so that they share the start of the application. The first round races one call of each endpoint with its own copy, and
+ * the second round races the same calls with other requests. The later rounds perform all experiments with the remaining calls.
  */
 final class RequestSearch {
     /** Each round has this many times the calls of the previous one. A lower value spreads the budget more evenly, but starts more processes. */
@@ -41,6 +45,7 @@ final class RequestSearch {
     private final Set<String> endpoints = new TreeSet<>();
     private final Map<CallId, Call> calls = new LinkedHashMap<>();
     private final List<Conclusion> conclusions = new ArrayList<>();
+    private final Set<String> racedWithPartners = new HashSet<>();
     private final List<Sighting> sightings = new ArrayList<>();
 
     /** @param passed the keys of the tests that have passed on a machine */
@@ -61,21 +66,51 @@ final class RequestSearch {
     }
 
     RequestResults run() {
-        CallQueue queue = new CallQueue(calls.values());
+        List<String> ofShard = endpointsOfShard();
+        CallQueue queue = new CallQueue(calls.values().stream()
+                .filter(call -> ofShard.contains(call.id().endpoint()))
+                .toList());
+        perform(queue.take(1), Scope.OWN);
+        perform(
+                conclusions.stream()
+                        .filter(Conclusion::isChecked)
+                        .map(Conclusion::call)
+                        .toList(),
+                Scope.PARTNERS);
         for (int share = 1; !isSpent(List.of()); share *= GROWTH) {
             List<CallId> round = queue.take(share);
             if (round.isEmpty()) {
                 break;
             }
-            explore(explore(round, Company.NONE), Company.EARLIER_TESTS_OF_THE_CLASS);
+            perform(round, Scope.ALL);
         }
         settings.progress.setPhase("explaining the findings");
         return new RequestFindings(sightings, settings)
-                .addTo(endpoints.stream().map(this::coverageOf).toList());
+                .addTo(endpoints.stream()
+                        .map(endpoint -> coverageOf(endpoint, ofShard.contains(endpoint)))
+                        .toList());
+    }
+
+    /** Divides the endpoints that can be replayed. A shard never gets none of them, because its build would then fail. */
+    private List<String> endpointsOfShard() {
+        List<String> all = calls.values().stream()
+                .filter(call -> call.obstacle() == Call.Obstacle.NONE)
+                .map(call -> call.id().endpoint())
+                .distinct()
+                .sorted()
+                .toList();
+        return all.stream()
+                .skip(settings.shard.before(all.size()))
+                .limit(Math.max(1, settings.shard.share(all.size())))
+                .toList();
+    }
+
+    private void perform(List<CallId> round, Scope scope) {
+        explore(explore(round, scope, Company.NONE), scope, Company.EARLIER_TESTS_OF_THE_CLASS);
     }
 
     /** Returns the calls that did not occur, and that may need more company. */
-    private List<CallId> explore(List<CallId> selected, Company company) {
+    private List<CallId> explore(List<CallId> selected, Scope scope, Company company) {
         List<CallId> pending = new ArrayList<>(selected);
         List<CallId> missed = new ArrayList<>();
         while (!pending.isEmpty() && !isSpent(List.of())) {
@@ -83,11 +118,20 @@ final class RequestSearch {
             List<CallId> own = new ArrayList<>(pending);
             own.removeIf(
                     call -> setup.tests.stream().noneMatch(test -> test.key().equals(call.test())));
-            ExploringRun run =
-                    ExploringRun.perform(setup, own, RunSpec.ofSeed(settings.seeds.get(0)), this::isSpent, settings);
+            ExploringRun run = ExploringRun.perform(
+                    setup,
+                    new Selection(List.copyOf(own), scope),
+                    RunSpec.ofSeed(settings.seeds.get(0)),
+                    this::isSpent,
+                    settings);
             sightings.addAll(run.sightings());
             conclusions.addAll(run.requests().concluded());
-            conclusions.forEach(each -> pending.remove(each.call()));
+            for (Conclusion each : run.requests().concluded()) {
+                pending.remove(each.call());
+                if (each.isChecked() && scope != Scope.OWN) {
+                    racedWithPartners.add(each.call().endpoint());
+                }
+            }
             own.retainAll(pending);
             if (isSpent(List.of())) {
                 break;
@@ -126,13 +170,16 @@ final class RequestSearch {
         List<Conclusion> checked = Stream.concat(conclusions.stream(), ofCurrentRun.stream())
                 .filter(Conclusion::isChecked)
                 .toList();
-        return budget.isSpent(
-                checked.stream().map(each -> each.call().endpoint()).distinct().count() + " of "
-                        + Quantities.count(endpoints.size(), "write endpoint") + " checked with "
-                        + Quantities.count(checked.size(), "call"));
+        return budget.isSpent(checked.stream()
+                        .map(each -> each.call().endpoint())
+                        .distinct()
+                        .count() + " of "
+                + Quantities.count(endpoints.size(), "write endpoint") + " checked with "
+                + Quantities.count(
+                        checked.stream().mapToLong(each -> each.tried().size()).sum(), "experiment"));
     }
 
-    private RequestResults.Endpoint coverageOf(String endpoint) {
+    private RequestResults.Endpoint coverageOf(String endpoint, boolean isOfShard) {
         List<Conclusion> own = conclusions.stream()
                 .filter(each -> each.call().endpoint().equals(endpoint))
                 .toList();
@@ -149,7 +196,7 @@ final class RequestSearch {
         } else if (!own.isEmpty()) {
             reason = Attempt.oneLine(own.get(0).obstacle());
         } else if (replayable > 0) {
-            reason = "The time ran out. Raise -Dsim.cpu or -Dsim.time.";
+            reason = isOfShard ? "The time ran out. Raise -Dsim.cpu or -Dsim.time." : "It belongs to another shard.";
         } else {
             reason = made.stream()
                     .map(Call::obstacle)
@@ -161,7 +208,8 @@ final class RequestSearch {
                 endpoint,
                 reason,
                 replayable,
-                checked.size(),
+                checked.stream().map(Conclusion::call).distinct().count(),
+                racedWithPartners.contains(endpoint),
                 checked.stream().mapToLong(each -> each.tried().size()).sum(),
                 checked.stream()
                         .flatMap(each -> each.unstableTables().stream())

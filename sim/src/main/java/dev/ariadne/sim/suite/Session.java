@@ -107,28 +107,28 @@ public final class Session implements LauncherSessionListener {
      * One of several Surefire forks cannot decide it, and receives its classes without discovering them first.
      */
     boolean mustFailForLackOfSimulation() {
-        return decidesForBuild()
+        boolean isOneOfSeveralForks = BuildFolder.ofMaven().isPresent() && discovered.size() == 1;
+        return SimOption.BUILD.value().isEmpty()
+                && !isOneOfSeveralForks
                 && !hasAnnotatedTests
                 && results.stream().noneMatch(result -> result.isSimulated() || result.failsBuild())
                 && BuildFolder.ofMaven().map(JvmResults::allIn).orElse(List.of()).stream()
                         .noneMatch(JvmResults::hasSimulated);
     }
 
-    /** Like {@link #mustFailForLackOfSimulation}, for a build in which {@code -Dsim.all=requests} has checked no endpoint. */
+    /**
+     * Like {@link #mustFailForLackOfSimulation}, for a build in which {@code -Dsim.all=requests} has checked no endpoint so far. One of several forks
+     * fails too, although a later fork may check an endpoint, because no fork knows that it is the last one.
+     */
     boolean mustFailForLackOfEndpoints() {
         if (requests.isEmpty()) {
             return false;
         }
         Stream<RequestResults> earlier = BuildFolder.ofMaven().map(JvmResults::allIn).orElse(List.of()).stream()
                 .flatMap(jvm -> jvm.requests().stream());
-        return decidesForBuild()
+        return SimOption.BUILD.value().isEmpty()
                 && results.stream().noneMatch(TestResult::failsBuild)
                 && Stream.concat(requests.stream(), earlier).noneMatch(RequestResults::hasChecked);
-    }
-
-    private boolean decidesForBuild() {
-        boolean isOneOfSeveralForks = BuildFolder.ofMaven().isPresent() && discovered.size() == 1;
-        return SimOption.BUILD.value().isEmpty() && !isOneOfSeveralForks;
     }
 
     /** Passes the results to the build tool's integration. Without one, prints the summary of the build's JVMs so far. */

@@ -59,10 +59,10 @@ final class Verdicts {
         } else if (evidence.obstacle != null) {
             undecided.put(id, evidence.obstacle.obstacle());
         } else if (failed != null) {
+            String ofAllSeeds = failed.doesNotEnd() ? "It does not end on any seed: " : "It fails on every seed: ";
             undecided.put(
                     id,
-                    (failed.doesNotEnd() ? "It does not end on any seed: " : "It fails on every seed: ")
-                            + failed.headline() + ".");
+                    (settings.repeatsFailures() ? ofAllSeeds : "It fails on a machine: ") + failed.headline() + ".");
         } else {
             verdicts.put(
                     id, Verdict.ofPassed(Objects.requireNonNull(evidence.passed).execution()));
@@ -136,6 +136,7 @@ final class Verdicts {
                 .filter(test -> results.containsKey(test.id()))
                 .forEach(test -> compareSkips(test, resultOf(results, test)));
         List<SelectedTest> doubtful = tests.stream()
+                .filter(test -> settings.repeatsFailures())
                 .filter(test -> examination.of(test).hasOnlyFailed() && examination.of(test).isConcurrent)
                 .filter(test -> results.containsKey(test.id())
                         && resultOf(results, test).isGreen())

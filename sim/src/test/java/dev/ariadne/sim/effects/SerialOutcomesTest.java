@@ -72,6 +72,21 @@ class SerialOutcomesTest {
     }
 
     @Test
+    void table_that_the_request_updates_is_not_a_log() {
+        SerialOutcomes outcomes = new SerialOutcomes(rows("action", true), new Schema(false, false));
+        outcomes.learn("A", rows("action", true, 1));
+        outcomes.learn("A", rows("action", true, 2));
+        List<Table> twice = rows("action", true, 3, 4);
+
+        assertThat(outcomes.compare(twice, List.of("A"), List.of("update action_count set n = 1")))
+                .get()
+                .matches(Mismatch::isQuestion);
+        assertThat(outcomes.compare(twice, List.of("A"), List.of("UPDATE app.\"action\" SET active = false")))
+                .get()
+                .matches(found -> !found.isQuestion());
+    }
+
+    @Test
     void violation_of_a_declared_foreign_key_is_discarded_only_on_h2() {
         assertThat(compare("badge", new Schema(true, false), rows("badge", false, 3)))
                 .isEmpty();

@@ -9,6 +9,7 @@ import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.requests.Selection.Scope;
 import dev.ariadne.sim.suite.requests.Subject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -72,13 +73,18 @@ final class Explorer {
         }
         Pair copies = new Pair(request, request);
         copies.requireEffect();
-        copies.race();
-        if (tried.isEmpty()) {
-            throw new NotCheckableException("Its replays do not repeat their statements, so none could be held.");
+        Scope scope = run.selection().scope();
+        if (scope != Scope.PARTNERS) {
+            copies.race();
+            if (tried.isEmpty()) {
+                throw new NotCheckableException("Its replays do not repeat their statements, so none could be held.");
+            }
+            new Pair(request, request).failBetweenCommits();
         }
-        new Pair(request, request).failBetweenCommits();
-        raceWithSomeOf(neighbours);
-        raceWithSomeOf(request.deletions());
+        if (scope != Scope.OWN) {
+            raceWithSomeOf(neighbours);
+            raceWithSomeOf(request.deletions());
+        }
 
         // State in memory, such as a rate limit, may have rejected the requests of all races.
         Result control = bench.serial(List.of(request), Care.QUICK);
@@ -258,11 +264,9 @@ final class Explorer {
         }
 
         private Optional<Mismatch> newMismatchOf(Result result) {
-            List<String> queries = result.first().statements.stream()
-                    .filter(statement -> !statement.writes())
-                    .map(Statement::sql)
-                    .toList();
-            return outcomes.compare(result.tables(), permittedOrders(result.executions()), queries)
+            List<String> statements =
+                    result.first().statements.stream().map(Statement::sql).toList();
+            return outcomes.compare(result.tables(), permittedOrders(result.executions()), statements)
                     .filter(mismatch -> !(hasQuestion && mismatch.isQuestion()));
         }
 

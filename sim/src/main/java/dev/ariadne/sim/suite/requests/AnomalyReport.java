@@ -1,8 +1,10 @@
 package dev.ariadne.sim.suite.requests;
 
 import com.google.common.base.Ascii;
+import com.google.common.html.HtmlEscapers;
 import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.observe.WrongData;
+import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.suite.advice.ProjectCode;
 import dev.ariadne.sim.suite.requests.Anomaly.Participant;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
@@ -23,12 +25,14 @@ public final class AnomalyReport {
     /** Of a request with more statements, the report shows only the commits, the failure, and the statements on the wrong tables. */
     private static final int STATEMENTS_MAX = 12;
 
-    private AnomalyReport() {}
+    private final WrongData data;
+    private final List<String> requests = new ArrayList<>();
+    private final SideBySide table;
+    private final List<String> remarks = new ArrayList<>();
 
-    /** Returns the lines that follow the headline. */
-    public static List<String> linesOf(Anomaly anomaly, ProjectCode code) {
-        WrongData data = anomaly.mismatch().difference().data();
-        List<String> lines = new ArrayList<>();
+    /** @param symptoms has a sentence for each further anomaly with the same probable cause */
+    public AnomalyReport(Anomaly anomaly, ProjectCode code, List<String> symptoms) {
+        data = anomaly.mismatch().difference().data();
         List<SideBySide.Step> steps = new ArrayList<>();
         long start = anomaly.participants().stream()
                 .flatMap(participant -> participant.statements().stream())
@@ -38,8 +42,8 @@ public final class AnomalyReport {
         String second = anomaly.subject().kind() == Subject.Kind.FAULT ? "B, the retry" : "B";
         int omitted = 0;
         for (Participant participant : anomaly.participants()) {
-            boolean isLeft = lines.isEmpty();
-            lines.add((isLeft ? "A" : second) + ": " + oneLine(participant.request()) + " "
+            boolean isLeft = requests.isEmpty();
+            requests.add((isLeft ? "A" : second) + ": " + oneLine(participant.request()) + " "
                     + oneLine(participant.result()));
             List<Statement> shown = shownOf(participant.statements(), data);
             omitted += participant.statements().size() - shown.size();
@@ -49,14 +53,30 @@ public final class AnomalyReport {
                 steps.add(new SideBySide.Step(statement.nanos() - start, isLeft, text, sourceOf(statement, code)));
             }
         }
-        lines.addAll(data.detail().lines().toList());
         steps.sort(Comparator.comparingLong(SideBySide.Step::time));
-        lines.add("");
-        lines.addAll(new SideBySide("A", second, steps).lines());
+        table = new SideBySide("A", second, steps);
         if (omitted > 0) {
-            lines.add("The table omits " + Quantities.count(omitted, "statement") + ".");
+            remarks.add("The table omits " + Quantities.count(omitted, "statement") + ".");
         }
-        return lines;
+        remarks.addAll(symptoms);
+    }
+
+    /** Returns the lines that follow the headline. */
+    public List<String> lines() {
+        return Stream.of(requests, data.detail().lines().toList(), List.of(""), table.lines(), remarks)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the same content as {@link #lines}, with all differing rows and all their values. */
+    public String html() {
+        return paragraphs(requests) + Page.excerpt(data.parts(), table) + paragraphs(remarks);
+    }
+
+    private static String paragraphs(List<String> lines) {
+        return lines.stream()
+                .map(line -> "<p>" + HtmlEscapers.htmlEscaper().escape(line) + "</p>\n")
+                .collect(Collectors.joining());
     }
 
     private static List<Statement> shownOf(List<Statement> all, WrongData data) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestRun {
     private static final String KEY = "requests";
 
-    private final List<CallId> selected;
+    private final Selection selection;
     private final Predicate<List<Conclusion>> isSpent;
     private final Set<String> endpoints = new TreeSet<>();
     private final List<Call> calls = new ArrayList<>();
@@ -41,12 +41,9 @@ public final class RequestRun {
     /** @param hash the hash of the run up to the confirmation */
     public record Confirmed(CallId call, Anomaly anomaly, String hash) {}
 
-    /**
-     * @param selected is empty for a run that only lists the calls
-     * @param isSpent receives the conclusions so far, and returns whether the run must end
-     */
-    public RequestRun(List<CallId> selected, Predicate<List<Conclusion>> isSpent) {
-        this.selected = List.copyOf(selected);
+    /** @param isSpent receives the conclusions so far, and returns whether the run must end */
+    public RequestRun(Selection selection, Predicate<List<Conclusion>> isSpent) {
+        this.selection = selection;
         this.isSpent = isSpent;
     }
 
@@ -87,7 +84,7 @@ public final class RequestRun {
     }
 
     public boolean isSelected(CallId call) {
-        return selected.contains(call);
+        return selection.calls().contains(call);
     }
 
     public void observe(Call call) {
@@ -118,7 +115,7 @@ public final class RequestRun {
         SimThread.simulate(() -> {
             concluded.put(conclusion.call(), conclusion);
             inProgress = null;
-            isOver |= concluded.keySet().containsAll(selected);
+            isOver |= concluded.keySet().containsAll(selection.calls());
         });
     }
 
@@ -127,8 +124,8 @@ public final class RequestRun {
         return isOver;
     }
 
-    public List<CallId> selected() {
-        return selected;
+    public Selection selection() {
+        return selection;
     }
 
     public Set<String> endpoints() {

@@ -18,11 +18,18 @@ public record RequestResults(List<Endpoint> endpoints, List<Finding> findings, L
      *
      * @param reason says why the endpoint has not been checked; empty if it has
      * @param calls the number of its calls that can be replayed
+     * @param isRacedWithPartners whether the search has completed the races of a call with other requests
      * @param experiments the number of races and injected failures
      * @param unstableTables the tables that have not been compared, because they differ between equal serial runs
      */
     public record Endpoint(
-            String name, String reason, long calls, long checkedCalls, long experiments, List<String> unstableTables)
+            String name,
+            String reason,
+            long calls,
+            long checkedCalls,
+            boolean isRacedWithPartners,
+            long experiments,
+            List<String> unstableTables)
             implements Serializable {
         public static final String NOT_CALLED = "No simulated test calls it through its application context.";
 
@@ -35,6 +42,7 @@ public record RequestResults(List<Endpoint> endpoints, List<Finding> findings, L
      * A bug, or a difference that a correct service can have too.
      *
      * @param test the key of the test whose request has shown it
+     * @param html the report for a page
      * @param hash the hash of the run up to the experiment that has confirmed the finding
      */
     public record Finding(
@@ -44,18 +52,19 @@ public record RequestResults(List<Endpoint> endpoints, List<Finding> findings, L
             List<String> endpoints,
             String test,
             List<String> report,
+            String html,
             String hash,
             String replay,
             String verify)
             implements Serializable {
+        String origin() {
+            return "Finding " + id + ", from " + test + ", hash " + hash;
+        }
+
         /** Returns the headline, followed by the indented report. */
         public List<String> lines() {
             List<String> lines = new ArrayList<>(report);
-            lines.addAll(List.of(
-                    "",
-                    "Finding " + id + ", from " + test + ", hash " + hash,
-                    "Replay: " + replay,
-                    "Verify: " + verify));
+            lines.addAll(List.of("", origin(), "Replay: " + replay, "Verify: " + verify));
             lines.replaceAll(line -> line.isEmpty() ? line : "  " + line);
             lines.add(0, headline);
             return lines;

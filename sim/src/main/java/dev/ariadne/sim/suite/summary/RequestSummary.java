@@ -64,13 +64,23 @@ final class RequestSummary {
             return "";
         }
         List<String> lines = new ArrayList<>();
-        findings.values().stream()
-                .sorted(Comparator.comparing(Finding::isQuestion))
-                .forEach(finding -> {
-                    lines.add("");
-                    lines.addAll(finding.lines());
-                });
+        for (Finding finding : findings()) {
+            lines.add("");
+            lines.addAll(finding.lines());
+        }
         lines.add("");
+        return String.join("\n", lines) + "\n" + coverage();
+    }
+
+    /** Returns the questions last. */
+    List<Finding> findings() {
+        return findings.values().stream()
+                .sorted(Comparator.comparing(Finding::isQuestion))
+                .toList();
+    }
+
+    String coverage() {
+        List<String> lines = new ArrayList<>();
         Map<String, List<String>> byReason = new TreeMap<>();
         endpoints.forEach((place, endpoint) -> byReason.computeIfAbsent(endpoint.reason(), any -> new ArrayList<>())
                 .add((hasModules ? place.module + ": " : "") + place.name + detailsOf(endpoint)));
@@ -98,6 +108,7 @@ final class RequestSummary {
         }
         return " (" + endpoint.checkedCalls() + " of " + Quantities.count(endpoint.calls(), "call") + ", "
                 + Quantities.count(endpoint.experiments(), "experiment") + ")"
+                + (endpoint.isRacedWithPartners() ? "" : ", only against its own copy")
                 + (endpoint.unstableTables().isEmpty()
                         ? ""
                         : ", without " + String.join(", ", endpoint.unstableTables())
@@ -126,6 +137,7 @@ final class RequestSummary {
                 "reason", endpoint.reason(),
                 "calls", endpoint.calls(),
                 "checkedCalls", endpoint.checkedCalls(),
+                "racedWithPartners", endpoint.isRacedWithPartners(),
                 "experiments", endpoint.experiments(),
                 "unstableTables", endpoint.unstableTables())));
         List<Object> ofFindings = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite.summary;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.net.UrlEscapers;
 import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.story.RowsHtml;
 import dev.ariadne.sim.suite.summary.Summary.Entry;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,13 @@ final class SummaryPage {
             <h1>Summary of the tests</h1>
             %s
             </html>
+            """;
+
+    private static final String STYLE_OF_REQUESTS = """
+            :root { --bad: light-dark(#c62828, #ff7b72); --accent: light-dark(#1f5fbf, #7fb2ff); --rule: #8886; --soft: #888; }
+            table { border-collapse: collapse; text-align: left; }
+            table code { display: inline; padding: 0; background: none; user-select: auto; }
+            pre { overflow-x: auto; font-size: .8rem; }
             """;
 
     private final Path folder;
@@ -60,8 +68,7 @@ final class SummaryPage {
             page.advice(summary.advice);
         }
         if (summary.requests.isPresent()) {
-            page.body.append("<h2>Write requests</h2>\n<pre style=\"overflow-x: auto; font-size: .8rem\">"
-                    + escape(summary.requests.text().strip()) + "</pre>\n");
+            page.requests(summary.requests);
         }
         return PAGE.formatted(page.body);
     }
@@ -76,6 +83,19 @@ final class SummaryPage {
                     + "</code></li>\n");
         }
         body.append("</ol>\n");
+    }
+
+    private void requests(RequestSummary requests) {
+        body.append("<style>\n" + RowsHtml.style() + STYLE_OF_REQUESTS + "</style>\n");
+        section(
+                "Findings of write requests",
+                requests.findings().stream()
+                        .map(finding -> "<details id=\"" + finding.id() + "\"" + (finding.isQuestion() ? "" : " open")
+                                + "><summary><b>" + escape(finding.headline()) + "</b></summary>\n" + finding.html()
+                                + "<p>" + escape(finding.origin()) + "</p>Replay<code>" + escape(finding.replay())
+                                + "</code>Verify<code>" + escape(finding.verify()) + "</code></details>")
+                        .toList());
+        body.append("<h2>Write endpoints</h2>\n<pre>" + escape(requests.coverage()) + "</pre>\n");
     }
 
     private void section(String heading, List<String> items) {

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -23,11 +22,6 @@ import org.springframework.web.servlet.HandlerMapping;
 
 /** A request as a controller has received it. A replay bypasses the servlet filters, so it carries over their results. */
 final class MvcRequest implements Request {
-    private static final OptionalClass SECURITY =
-            new OptionalClass("org.springframework.security.core.context.SecurityContextHolder");
-    private static final OptionalClass SECURITY_CONTEXT =
-            new OptionalClass("org.springframework.security.core.context.SecurityContext");
-
     /** Matches the attributes that belong to one dispatch. The other attributes come from the application's filters. */
     private static final Pattern OF_DISPATCH =
             Pattern.compile("(org\\.(springframework|apache|eclipse)|jakarta|io\\.undertow)\\..*");
@@ -39,19 +33,19 @@ final class MvcRequest implements Request {
     private final MockHttpServletRequest template;
 
     private final Map<String, String> variables;
-    private final Optional<Object> securityContext;
+    private final Login login;
 
     private MvcRequest(
             String endpoint,
             MvcEndpoints endpoints,
             MockHttpServletRequest template,
             Map<String, String> variables,
-            Optional<Object> securityContext) {
+            Login login) {
         this.endpoint = endpoint;
         this.endpoints = endpoints;
         this.template = template;
         this.variables = variables;
-        this.securityContext = securityContext;
+        this.login = login;
     }
 
     /** Consumes the body of a request. */
@@ -62,18 +56,7 @@ final class MvcRequest implements Request {
         if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> found) {
             found.forEach((name, value) -> variables.put(name.toString(), value.toString()));
         }
-        return new MvcRequest(endpoint, endpoints, template, variables, copyOfSecurityContext());
-    }
-
-    /** The test may later put another login into the same context. */
-    private static Optional<Object> copyOfSecurityContext() {
-        Optional<Object> login =
-                SECURITY.callStatic("getContext").flatMap(own -> SECURITY_CONTEXT.call(own, "getAuthentication"));
-        return login.flatMap(authentication -> {
-            Optional<Object> copy = SECURITY.callStatic("createEmptyContext");
-            copy.ifPresent(context -> SECURITY_CONTEXT.call(context, "setAuthentication", authentication));
-            return copy;
-        });
+        return new MvcRequest(endpoint, endpoints, template, variables, Login.current());
     }
 
     private static MockHttpServletRequest copyOf(HttpServletRequest request, Predicate<String> keepsHeader) {
@@ -132,12 +115,11 @@ final class MvcRequest implements Request {
         DispatcherServlet dispatcher = endpoints.dispatcher();
         MockHttpServletRequest request = copyOf(template, header -> true);
         request.setContent(body());
-        return () -> {
-            securityContext.ifPresent(context -> SECURITY.callStatic("setContext", context));
+        return () -> login.perform(() -> {
             MockHttpServletResponse response = new MockHttpServletResponse();
             dispatcher.service(request, response);
             return response.getStatus();
-        };
+        });
     }
 
     @Override
@@ -156,7 +138,7 @@ final class MvcRequest implements Request {
             deletion.requiredTexts().stream()
                     .filter(name -> request.getParameter(name) == null)
                     .forEach(name -> request.setParameter(name, "test"));
-            requests.add(new MvcRequest(deletion.endpoint(), endpoints, request, Map.of(), securityContext));
+            requests.add(new MvcRequest(deletion.endpoint(), endpoints, request, Map.of(), login));
         }
         return requests;
     }
