@@ -19,6 +19,7 @@ import dev.ariadne.sim.suite.summary.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Replays a finding of {@code -Dsim.all=requests}, or verifies its fix. A verification performs all experiments of the finding's call. */
 final class RequestReplay {
@@ -88,9 +89,10 @@ final class RequestReplay {
                 Enums.getIfPresent(Selection.Scope.class, plan.knob(Knob.SAVED_SCOPE))
                         .toJavaUtil()
                         .orElseThrow(RequestReplay::misuse));
+        Predicate<List<Conclusion>> isPastCall = concluded -> concluded.stream().anyMatch(each -> each.call().equals(call));
         // The first run of a JVM fills its caches, and the saved run was not a first run either.
-        ExploringRun.perform(setup, saved, RunSpec.replaying(plan), any -> false, settings);
-        return ExploringRun.perform(setup, saved, RunSpec.replaying(plan), any -> false, settings);
+        ExploringRun.perform(setup, saved, RunSpec.replaying(plan), isPastCall, settings);
+        return ExploringRun.perform(setup, saved, RunSpec.replaying(plan), isPastCall, settings);
     }
 
     /** A partial fix can change the evidence, and can turn wrong data into a question. */
