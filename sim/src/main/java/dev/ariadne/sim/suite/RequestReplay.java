@@ -89,7 +89,8 @@ final class RequestReplay {
                 Enums.getIfPresent(Selection.Scope.class, plan.knob(Knob.SAVED_SCOPE))
                         .toJavaUtil()
                         .orElseThrow(RequestReplay::misuse));
-        Predicate<List<Conclusion>> isPastCall = concluded -> concluded.stream().anyMatch(each -> each.call().equals(call));
+        Predicate<List<Conclusion>> isPastCall =
+                concluded -> concluded.stream().anyMatch(each -> each.call().equals(call));
         // The first run of a JVM fills its caches, and the saved run was not a first run either.
         ExploringRun.perform(setup, saved, RunSpec.replaying(plan), isPastCall, settings);
         return ExploringRun.perform(setup, saved, RunSpec.replaying(plan), isPastCall, settings);

@@ -54,8 +54,7 @@ final class Deletions {
             if (!other.startsWith(DELETE) || other.equals(endpoint)) {
                 return;
             }
-            List<String> names =
-                    VARIABLE.matcher(other).results().map(name -> name.group(1)).toList();
+            List<String> names = variablesOf(other);
             long unknown =
                     names.stream().filter(name -> !variables.containsKey(name)).count();
             if (unknown == 0 && !names.isEmpty()) {
@@ -67,10 +66,24 @@ final class Deletions {
             }
         });
         Comparator<Deletion> nearestFirst = Comparator.comparingInt(deletion -> -commonPrefix(deletion.endpoint));
-        named.sort(nearestFirst);
+        named.sort(Comparator.comparingInt((Deletion deletion) -> -depthOf(deletion))
+                .thenComparing(nearestFirst));
         guessed.sort(nearestFirst);
         named.addAll(guessed);
         return named;
+    }
+
+    /** Returns the last position of a deletion's variables in the request's pattern. The request's own entity is named after its parents. */
+    private int depthOf(Deletion deletion) {
+        List<String> own = variablesOf(endpoint);
+        return variablesOf(deletion.endpoint).stream()
+                .mapToInt(own::indexOf)
+                .max()
+                .orElseThrow();
+    }
+
+    private static List<String> variablesOf(String endpoint) {
+        return VARIABLE.matcher(endpoint).results().map(name -> name.group(1)).toList();
     }
 
     private int commonPrefix(String other) {
