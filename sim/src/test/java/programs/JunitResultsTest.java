@@ -213,6 +213,7 @@ class JunitResultsTest {
     }
 
     @EnabledIf(Launches.IS_LAUNCHED)
+    @SuppressWarnings("deprecation") // some samples list their seeds
     static class Samples {
         private volatile boolean isDone;
 

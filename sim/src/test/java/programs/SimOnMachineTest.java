@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests that run on a machine, and use their {@link Sim} from there. */
-@OnMachine(seeds = {1, 2})
+@OnMachine(seedCount = 2)
 @SuppressWarnings("AddressSelection") // a machine has one address
 class SimOnMachineTest {
     private static Machine server;

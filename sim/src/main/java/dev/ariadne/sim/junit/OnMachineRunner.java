@@ -74,6 +74,7 @@ final class OnMachineRunner {
         runner = new SeedRunner(runs::run, budget, hang, folder, replay);
     }
 
+    @SuppressWarnings("deprecation") // a test may still list its seeds
     private static long[] seedsOf(OnMachine settings, String test) {
         long[] listed = settings.seeds();
         if (Arrays.equals(listed, new long[] {1})) {
