@@ -76,7 +76,12 @@ final class Pages {
     }
 
     private void writeJavadocPage(Path javadoc) throws IOException {
-        StringBuilder page = new StringBuilder("# Javadoc\n\nEach artifact has its own pages and its own search.\n\n");
+        StringBuilder page = new StringBuilder("""
+                # Javadoc
+
+                Begin with [the ten types that most tests need](javadoc/ariadne-sim/index.html). Each artifact has its own pages and its own search.
+
+                """);
         try (Stream<Path> artifacts = Files.list(javadoc)) {
             artifacts
                     .map(Path::getFileName)
