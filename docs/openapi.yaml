@@ -5,7 +5,7 @@ info:
   description: |
     Every node accepts every request, and every GET route also supports HEAD. Keys and values are byte strings. Keys are
     percent-encoded in paths, queries and JSON. Values in JSON are Base64-encoded. Reads are linearizable by default.
-    See http.md for tested examples, and raftexample.md for the routes that are compatible with etcd's raftexample.
+    See http.md for tested examples, and for the routes that are compatible with etcd's raftexample.
 servers:
   - url: http://127.0.0.1:9121
 security:

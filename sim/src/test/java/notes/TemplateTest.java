@@ -42,6 +42,15 @@ class TemplateTest {
     }
 
     @Test
+    void the_readme_shows_the_code_of_its_example() throws IOException {
+        Path test = top.resolve("scenarios/examples/workloads/src/test/java/notes/PowerLossTest.java");
+        String code = unspaced(Files.readString(test));
+        assertThat(javaOf("README.md"))
+                .singleElement()
+                .satisfies(block -> assertThat(code).contains(block));
+    }
+
+    @Test
     void the_workload_guide_shows_the_code_of_the_examples() throws IOException {
         Path sources = top.resolve("scenarios/examples/workloads/src");
         String guide = Files.readString(top.resolve("docs/workloads.md"));

@@ -79,6 +79,13 @@ class RequestsModeTest {
     void each_bug_is_one_finding_and_each_endpoint_is_listed() throws IOException {
         assertThat(run(Examples.All.class)).isEmpty();
 
+        String readme = Files.readString(Path.of("../../../README.md"));
+        List<String> shown = find("(?s)(Wrong data.*?)```", readme)
+                .replace("…\n", "")
+                .lines()
+                .toList();
+        assertThat(summary().lines()).as("the finding in the README").containsSubsequence(shown);
+
         assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
                 .containsExactlyInAnyOrder(
                         "Wrong data: a race of two requests POST /points/{course} leaves wrong values in course.",

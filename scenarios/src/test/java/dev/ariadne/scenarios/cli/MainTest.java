@@ -103,7 +103,7 @@ class MainTest {
                 "template/build.gradle.kts",
                 "docs/install.md",
                 "docs/existing-tests.md",
-                "docs/spring-tests.md",
+                "docs/containers.md",
                 "scenarios/examples/clusters/pom.xml",
                 "scenarios/examples/counter/pom.xml",
                 "scenarios/examples/orders/pom.xml",

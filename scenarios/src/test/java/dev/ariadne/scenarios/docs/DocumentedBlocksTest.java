@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.docs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -54,12 +53,11 @@ class DocumentedBlocksTest {
     }
 
     private static final List<Runner> RUNNERS = Stream.of("""
-                    README.md | @SimTest | .ci/run
-                    README.md | var members | ReadmeExampleTest
-                    README.md | Wrong data | example
+                    README.md | @SimTest | .ci/checks/template
+                    README.md | Assertion failed | by hand
+                    README.md | Wrong data | .ci/run
                     README.md | mvn test | .ci/run
-                    README.md | mvn dev.ariadne | .ci/checks/existing-tests
-                    README.md | mvn install | .ci/checks/clone
+                    README.md | mvn dev.ariadne | by hand
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
                     CONTRIBUTING.md | mvn test -pl checker | FuzzTest
@@ -67,6 +65,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | mvn spotless:apply | by hand
                     CONTRIBUTING.md | mkdir -p ../shared | by hand
                     CONTRIBUTING.md | mvn package | .ci/release/archive
+                    CONTRIBUTING.md | mvn -P mutation | by hand
                     CONTRIBUTING.md | mvn | .ci/run
                     CONTRIBUTING.md | bash .ci/run | .ci/run
                     CONTRIBUTING.md | .ci/checks/conformance | by hand
@@ -98,7 +97,6 @@ class DocumentedBlocksTest {
                     benchmarks.md | .ci/measure/shipped-bugs | by hand
                     benchmarks.md | .ci/nightly | by hand
                     benchmarks.md | .ci/measure/availability | by hand
-                    benchmarks.md | .ci/measure/search-speed | by hand
                     benchmarks.md | .ci/measure/services | by hand
                     benchmarks.md | .ci/measure/linux-speed | by hand
                     benchmarks.md | .ci/checks/conformance | by hand
@@ -112,9 +110,8 @@ class DocumentedBlocksTest {
                     linearizability.md | (require | ShownExamplesTest
                     clusters.md |  | TemplateTest
                     compatibility.md | .ci/checks/platforms | .ci/checks/platforms
-                    compatibility.md | .ci/compatibility/behaviour | .ci/nightly
                     seeds-plans-traces.md | ./ariadne prove | SimTestTest
-                    what-is-simulated.md | mvn test | RealFileSystemTest
+                    benchmarks.md | mvn test | RealFileSystemTest
                     request-races.md | mvn dev.ariadne | by hand
                     request-races.md | Wrong data | example
                     existing-tests.md | mvn dev.ariadne | .ci/checks/existing-tests
@@ -133,7 +130,7 @@ class DocumentedBlocksTest {
                     ci-reference.md | #!/bin/bash | by hand
                     ci.md | sweep: | not run
                     ci.md | SIM_SEEDS=10000 | by hand
-                    faults.md | ariadne-plan | ShownExamplesTest
+                    plans.md | ariadne-plan | ShownExamplesTest
                     bugs-found.md | .ci/checks/findings | .ci/checks/findings
                     bugs-found.md | mvn test | MicroRaftStepsTest
                     http.md | try (AsyncKvClient | RaftexampleTest
@@ -142,15 +139,12 @@ class DocumentedBlocksTest {
                     install.md | cp -r | .ci/checks/template
                     install.md | gradle test | .ci/release/check
                     install.md | Likely cause | .ci/checks/template
-                    artifacts.md | mvn package | .ci/release/archive
-                    artifacts.md | tar xzf | .ci/release/archive
+                    install.md | mvn package | .ci/release/archive
+                    install.md | tar xzf | .ci/release/archive
                     search-reference.md | Tolerated: | example
                     search.md | EchoClientTest | by hand
                     search.md | mvn test | example
-                    search-reference.md | The failure became | example
                     junit.md | @OnMachine | not run
-                    junit.md | NoteServerTest | example
-                    junit.md | warning | example
                     first-test.md | mvn test | .ci/checks/template
                     first-test.md | Assertion failed | by hand
                     first-test.md |  | TemplateTest
@@ -160,16 +154,12 @@ class DocumentedBlocksTest {
                     operations.md | podman | not run
                     operations.md | A="Authorization | RaftexampleTest
                     operations.md | curl --cacert | KvNodeMembersTest
-                    kafka.md | @SimTest | .ci/run
                     servers.md | @SimTest | .ci/checks/servers
                     servers.md | Postgres db = Postgres.withStandby | example
-                    servers.md | Lost update | example
-                    servers.md | Anomaly | example
                     containers.md | Containers that differ | example
-                    spring-tests.md |  | .ci/checks/existing-tests
+                    containers.md |  | .ci/checks/existing-tests
                     spring-boot.md | mvn test | .ci/checks/examples
                     spring-boot.md | @SimTest | TemplateTest
-                    spring-boot.md | Anomaly | example
                     linux.md | @SimTest | ServersTest
                     linux.md | .ci/ | .ci/nightly
                     races.md |  | example
@@ -177,7 +167,7 @@ class DocumentedBlocksTest {
                     raft-core.md | mvn | .ci/checks/raft-core
                     raft-core.md | start 4 | .ci/checks/raft-core
                     raft-core.md |  | RaftPageTest
-                    raft.md | mvn -P mutation | by hand
+                    raft.md | var members | ShortExampleTest
                     raft.md | cp -r | .ci/checks/template
                     raft.md | mvn -q compile | by hand
                     raft.md |  | RaftPageTest
@@ -199,13 +189,12 @@ class DocumentedBlocksTest {
                     workloads.md | class | TemplateTest
                     workloads.md | public | TemplateTest
                     workloads.md |  | by hand
-                    workload-reference.md |  | example
+                    api.md | List<String> saved | example
                     database-service.md | @SimTest | .ci/run
                     database-service.md | ShopTest.data_is_right: The first | example
                     database-service.md | Wrong data | example
                     effects.md |  | example
                     findings.md | finding CartTest | example
-                    reports.md | update ticket | example
                     http-scripts.md |  | example
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))
@@ -230,7 +219,7 @@ class DocumentedBlocksTest {
         List<DocumentedBlock> unknown = new ArrayList<>();
         for (DocumentedBlock block : blocks()) {
             if (block.language().equals("console")) {
-                assertThat(SOURCES.get("RaftexampleTest")).content().contains('"' + block.page() + '"');
+                assertThat(SOURCES.get("RaftexampleTest")).content().contains("\"../docs/" + block.page() + '"');
             } else if (!block.text().lines().allMatch(line -> line.startsWith("./ariadne "))) {
                 RUNNERS.stream()
                         .filter(runner -> runner.runs(block))
@@ -268,15 +257,6 @@ class DocumentedBlocksTest {
                 }
             }
         }
-    }
-
-    /** {@code BookShopTest} runs the test of that guide. */
-    @Test
-    void the_readme_shows_the_test_and_the_report_of_the_database_guide() {
-        assertThat(DocumentedBlock.of(TOP.resolve("README.md")).subList(0, 2))
-                .allSatisfy(block -> assertThat(TOP.resolve("docs/database-service.md"))
-                        .content(UTF_8)
-                        .containsIgnoringWhitespaces(block.text()));
     }
 
     /** Returns the text of the section that contains a block. */

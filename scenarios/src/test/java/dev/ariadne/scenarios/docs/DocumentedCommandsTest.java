@@ -33,7 +33,7 @@ class DocumentedCommandsTest {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
     /** Pages whose commands are all run by a dedicated test. */
-    private static final List<String> RUN_ELSEWHERE = List.of("raftexample.md", "http.md", "security.md");
+    private static final List<String> RUN_ELSEWHERE = List.of("http.md", "security.md");
 
     /** The commands that are not run, with the reasons. */
     private static final Map<String, String> NOT_RUN = notRun();

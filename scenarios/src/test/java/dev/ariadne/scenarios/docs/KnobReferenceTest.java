@@ -2,17 +2,20 @@ package dev.ariadne.scenarios.docs;
 
 import dev.ariadne.sim.nemesis.Knob;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/faults.md} describes each {@link Knob}. With {@code -Ddocs.update}, the test rewrites the table instead. */
+/** Checks that {@code docs/plans.md} describes each {@link Knob} that users may edit. With {@code -Ddocs.update}, the test rewrites the table instead. */
 class KnobReferenceTest {
+    private static final List<Knob> EDITABLE = List.of(
+            Knob.FILESYSTEM, Knob.SCHEDULING, Knob.DENSE_RUN, Knob.DATA_RACES, Knob.RACE_DETECTOR, Knob.VARIATION);
+
     @Test
     void the_manual_matches_the_declarations_of_the_knobs() throws IOException {
-        String rows = Stream.of(Knob.values()).map(KnobReferenceTest::row).collect(Collectors.joining());
+        String rows = EDITABLE.stream().map(KnobReferenceTest::row).collect(Collectors.joining());
         GeneratedPage.checkTable(
-                "faults.md",
+                "plans.md",
                 getClass(),
                 "| knob | effect | new run | plan without the knob |\n|---|---|---|---|\n" + rows);
     }

@@ -13,10 +13,10 @@ class ManualSizeTest {
     private static final Pattern WORD = Pattern.compile("\\S+");
 
     @Test
-    void readme_has_at_most_900_words() throws IOException {
+    void readme_has_at_most_700_words() throws IOException {
         assertThat(words(Path.of("../README.md")))
                 .as("words of the README; move details to the manual")
-                .isBetween(1L, 900L);
+                .isBetween(1L, 700L);
     }
 
     private static long words(Path page) throws IOException {

@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.docs;
 
 import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,28 +10,13 @@ import org.junit.jupiter.api.Test;
 class OptionReferenceTest {
     private static final String TABLE_HEAD = "| option | example values | effect |\n|---|---|---|\n";
 
-    private static final List<SimOption> COMMON = List.of(
-            SimOption.SEEDS,
-            SimOption.TIME,
-            SimOption.FAILURES,
-            SimOption.SEED,
-            SimOption.PLAN,
-            SimOption.VERIFY,
-            SimOption.ACCEPT,
-            SimOption.PROGRESS,
-            SimOption.STRICT,
-            SimOption.ALL);
-
     @Test
     void the_reference_matches_the_registry() throws IOException {
         GeneratedPage.check("options.md", getClass(), reference());
     }
 
     private static String reference() {
-        StringBuilder text = new StringBuilder("\n## Common options\n\n")
-                .append("Most users need only these options. The later sections list all options.\n\n")
-                .append(TABLE_HEAD);
-        COMMON.forEach(option -> text.append(row(option)));
+        StringBuilder text = new StringBuilder();
         for (SimOption.Scope scope : SimOption.Scope.values()) {
             if (scope != SimOption.Scope.INTERNAL) {
                 text.append("\n## %s\n\nThese options apply to %s.\n\n".formatted(scope.title, scope.tests))

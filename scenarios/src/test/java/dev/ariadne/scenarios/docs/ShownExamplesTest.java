@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the Java, Clojure and command-line examples in CONTRIBUTING.md, docs/linearizability.md, docs/transactions.md and
- * docs/faults.md.
+ * docs/plans.md.
  */
 @Tag("live")
 class ShownExamplesTest {
@@ -105,7 +105,7 @@ class ShownExamplesTest {
 
     @Test
     void the_plan_can_be_read() throws Exception {
-        assertThat(PlanText.read(blocks("docs/faults.md").get(0).text() + "\n").faults())
+        assertThat(PlanText.read(blocks("docs/plans.md").get(0).text() + "\n").faults())
                 .hasSize(1);
     }
 }

@@ -33,14 +33,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs every command in {@code docs/raftexample.md}, {@code docs/http.md} and {@code docs/security.md} in order,
+ * Runs every command in {@code docs/http.md}, {@code docs/security.md} and {@code raftexample.txt} in order,
  * changing only the ports. Nodes run as processes, and all other commands run in a shell. Each command's output must
  * match the text below it. The Java examples run against the same nodes.
  */
 @Tag("nightly")
 @Timeout(240)
 class RaftexampleTest {
-    private static final Path PAGES = Path.of("../docs");
     private static final Pattern PORT = Pattern.compile("\\b[1-5]2(379|380)\\b");
     private static final Pattern NODE = Pattern.compile("\\$ ./ariadne node (.*--id ([0-9]+) .*)");
     private static final Pattern KILL = Pattern.compile("# kill -9 node ([0-9]+)");
@@ -82,9 +81,9 @@ class RaftexampleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"raftexample.md", "http.md", "security.md"})
+    @ValueSource(strings = {"../docs/http.md", "../docs/security.md", "src/test/resources/raftexample.txt"})
     void every_documented_command_prints_the_documented_output(String page) throws Exception {
-        String text = Files.readString(PAGES.resolve(page));
+        String text = Files.readString(Path.of(page));
         List<Step> steps = steps(withOtherPorts(text));
         assertThat(steps).hasSizeGreaterThan(12);
         for (Step step : steps) {

@@ -22,7 +22,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Declares the knobs that the simulator stores in plans. Any other knob is a value of {@code Sim.pick}, or a setting of a built-in scenario. The
- * table in {@code docs/faults.md} is generated from these declarations.
+ * table in {@code docs/plans.md} is generated from the declarations of the knobs that users may edit.
  *
  * <p>The plans of earlier releases lack the newer knobs, so neither a name nor a default for an old plan may ever change.
  */
@@ -40,9 +40,9 @@ public enum Knob {
             "workload.request-races",
             FALSE,
             FALSE,
-            "The [requests for one entity race](effects.md#the-runs), instead of meeting faults. With `if-checked`, they do so only if the test checks its effects."),
+            "The requests for one entity race, instead of meeting faults. With `if-checked`, they do so only if the test checks its effects."),
     VARY("vary", "The seed selects the run's variations. Only the plan of a run that hung has this knob."),
-    VARIATION(Variation.KNOB_PREFIX + "*", "The run has this [variation](variations.md)."),
+    VARIATION(Variation.KNOB_PREFIX + "*", "The run has this [variation](what-is-simulated.md#variations)."),
     GENERATE_FAULTS_FROM("generate-faults-from", "A `@SimTest` generates new faults from this time on."),
     FAULTS_IN_WINDOW(
             "faults-in-window",
@@ -52,7 +52,7 @@ public enum Knob {
             "The faults run one after another, and the value lists the window of each fault. Only the plan of a run that hung has this knob."),
     LIGHT_LOAD(
             "light-load",
-            "Lowers the default load, as in the sweep of a [costly test](search-reference.md#costly-tests). If the plan has a known finding,"
+            "Lowers the default load, as in the sweep of a costly test. If the plan has a known finding,"
                     + " a thread also postpones an operation that keeps failing until the faults have ended."),
     EXTENDED_WINDOW(
             "extended-window",
@@ -69,7 +69,7 @@ public enum Knob {
             "scheduling",
             RANDOM,
             LEGACY,
-            "The [source of the thread switches](races.md#code-sites-in-plans): `random`, `planned` or `legacy`."),
+            "With `random`, the seed generates thread switches. With `planned`, the run has only those of the plan. `legacy` generates only some preemptions."),
     SYSTEM_CALLS(
             "system-calls",
             TRUE,
@@ -98,7 +98,7 @@ public enum Knob {
             "workload.idle-inspection",
             EVERY_SIXTEENTH_SEED,
             EVERY_SIXTEENTH_SEED,
-            "The workload pauses after its recovery, so that [leaks and stuck threads](checks.md#what-faults-leave-behind) become visible."),
+            "The workload pauses after its recovery, so that leaks and stuck threads become visible."),
     IDLE_AFTER_GROWTH(
             "workload.idle-after-growth",
             VARIED_RUNS,
@@ -118,7 +118,7 @@ public enum Knob {
             "workload.decoded-data",
             TRUE,
             FALSE,
-            "The check of effects reads all databases, foreign keys and [formats](effects.md#the-observed-data), and a repeated `PUT` or `DELETE` counts once. It also compares dates and consecutive numbers, and raises [questions](effects.md#questions) about rows."),
+            "The check of effects reads all databases, foreign keys and formats, and a repeated `PUT` or `DELETE` counts once. It also compares dates and consecutive numbers, and raises questions about rows."),
     CLIENT_VIEW(
             "workload.client-view",
             TRUE,
@@ -128,15 +128,15 @@ public enum Knob {
             "workload.awaited-expiry",
             TRUE,
             FALSE,
-            "A run that would report `GROWTH` first [waits for the resources to expire](checks.md#resources-that-expire)."),
+            "A run that would report `GROWTH` first waits for the resources to expire."),
     BRIEF_LOAD(
             "workload.brief",
-            "A workload that checks its effects has only this number of turns during the faults, and its recovery is not checked. See [brief plans](reports.md#brief-plans)."),
+            "A workload that checks its effects has only this number of turns during the faults, and its recovery is not checked."),
     POWER_LOSS_FIRST(
             "workload.power-loss-first",
             ODD_SEEDS,
             ODD_SEEDS,
-            "The final power loss of an [HTTP script](http-scripts.md) precedes its first final check."),
+            "The final power loss of an HTTP script precedes its first final check."),
     FILE_SWITCHES(
             "workload.file-switches",
             TRUE,
@@ -156,11 +156,7 @@ public enum Knob {
             TRUE,
             FALSE,
             "A script escapes its values, and learns which cookies and redirects it needs."),
-    REPLACED_COOKIES(
-            "workload.replaced-cookies",
-            TRUE,
-            FALSE,
-            "`withHeader` can [replace a script's cookies](http-scripts.md#cookies-and-redirects)."),
+    REPLACED_COOKIES("workload.replaced-cookies", TRUE, FALSE, "`withHeader` can replace a script's cookies."),
     RESTRICTED_HEADERS(
             "workload.restricted-headers",
             TRUE,
@@ -171,15 +167,15 @@ public enum Knob {
             FALSE,
             PLANS_OF_RELEASE_04,
             "A script ignores cookies and redirects, and begins each retry with its first request."),
-    REFERENCE("reference.*", BY_RUN, BY_RUN, "A measurement of the [reference run](checks.md#the-reference-run)."),
+    REFERENCE("reference.*", BY_RUN, BY_RUN, "A measurement of the reference run."),
     KNOWN_FINDING(
             KnownFindings.KNOB + "*",
-            "A [known failure](reports.md#several-failures) that does not end the run. With the value `accepted`, it does not fail the run either."
+            "A known failure that does not end the run. With the value `accepted`, it does not fail the run either."
                     + " With `false`, a warning of a strict test takes precedence over another failure."),
 
     // Facts about the run that saved a plan
 
-    SAVED_LINES("saved.lines.*", "The [source lines](seeds-plans-traces.md#plans-after-an-edit) of one method."),
+    SAVED_LINES("saved.lines.*", "The source lines of one method."),
     SAVED_UNUSED("saved.unused", "The hashes of the plan's lines that the saved run never reached."),
     SAVED_WINDOWS("saved.windows", "The limits and the permitted faults of each fault window of the saved run."),
     SAVED_FINDING("saved.finding", "The ID of the finding that failed the saved run."),
@@ -210,7 +206,7 @@ public enum Knob {
         VARIED_RUNS("", "`true` in varied runs"),
         PLANS_OF_RELEASE_04("", "`true` in plans of version 0.4");
 
-        /** The text in the manual. */
+        /** The description of the default, in Markdown. */
         public final String description;
 
         /** Is empty unless all runs have the same value. */
@@ -231,7 +227,7 @@ public enum Knob {
     /** Applies to the replay of a plan without the knob. */
     public final Default forOldPlan;
 
-    /** The text in the manual, in Markdown. */
+    /** The description of the knob, in Markdown. */
     public final String effect;
 
     Knob(String label, String effect) {

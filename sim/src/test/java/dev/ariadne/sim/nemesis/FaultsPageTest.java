@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/faults.md} shows every fault in plan syntax. */
+/** Checks that {@code docs/plans.md} shows every fault in plan syntax. */
 class FaultsPageTest {
     private static final Pattern PLANNED = Pattern.compile("`(?!reseed )([a-z-]+ [a-z-]+=[^`]*)`");
 
     private final String page;
 
     FaultsPageTest() throws IOException {
-        page = Files.readString(Path.of(System.getProperty("ariadne.top", ".."), "docs/faults.md"));
+        page = Files.readString(Path.of(System.getProperty("ariadne.top", ".."), "docs/plans.md"));
     }
 
     @Test

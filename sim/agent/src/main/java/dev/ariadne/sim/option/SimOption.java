@@ -193,7 +193,7 @@ public enum SimOption {
             FLAG,
             SIM_TEST,
             "false",
-            "With `false`, no run has [variations](variations.md). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#varied-runs) to `fast` and `faults`."),
+            "With `false`, no run has [variations](what-is-simulated.md#variations). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#varied-runs) to `fast` and `faults`."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
     GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search-reference.md#guided-search) on."),
     CORPUS(

@@ -5,7 +5,11 @@
  * IdleInspection} and {@code CheckedLoad} also need operations or idle time, so each has its own phase of the run.
  *
  * <p>A check first decides from the run alone whether anything is unusual. Only then does it consult the {@code Reference}, which costs one more run
- * for the whole test. Most tests need that run only for the idle inspection.
+ * for the whole test. Most tests need that run only for the idle inspection. The reference run is seed 1 without generated faults, holds or spurious
+ * wake-ups, and a plan stores the measurements that its own run has used.
+ *
+ * <p>A check that could fail a correct program only warns, and so does an uncertain case of any other check. For example, a programming error
+ * fails the run if it escapes an operation, but only warns if the program logs or drops it.
  */
 @Internal
 @NullMarked

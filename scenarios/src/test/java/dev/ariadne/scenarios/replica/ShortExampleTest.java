@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs the README's example of {@link Replica}. */
-class ReadmeExampleTest {
+/** Runs the example of {@link Replica} with which {@code docs/raft.md} begins. */
+class ShortExampleTest {
     @Test
     @OnMachine
     void replica_applies_a_command_and_reads_its_effect() throws IOException {
@@ -23,12 +23,9 @@ class ReadmeExampleTest {
     }
 
     @Test
-    void readme_shows_the_code_of_this_test() {
+    void the_manual_shows_the_code_of_this_test() {
         Path source = Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java");
-        assertThat(DocumentedBlock.of(Path.of("../README.md")).stream()
-                        .filter(block -> block.language().equals("java"))
-                        .skip(1))
-                .singleElement()
-                .satisfies(block -> assertThat(source).content().containsIgnoringWhitespaces(block.text()));
+        DocumentedBlock first = DocumentedBlock.of(Path.of("../docs/raft.md")).get(0);
+        assertThat(source).content().containsIgnoringWhitespaces(first.text());
     }
 }
