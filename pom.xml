@@ -758,6 +758,8 @@
                 <option>-sourcepath '${api.sources}'</option>
               </additionalOptions>
               <excludePackageNames>${internal.packages}</excludePackageNames>
+              <!-- The javadoc of JDK 17 lists internal types on its "Use" pages, and can crash while it writes those pages. -->
+              <use>false</use>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
               <!-- The sources have no module-info, and the build must not use the network. -->
