@@ -19,11 +19,16 @@ import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 class VisitsTest {
     @Configuration
     @EnableWebMvc
-    @Import({Visits.class, JdbcTemplate.class})
+    @Import(Visits.class)
     static class Club {
         @Bean
         DataSource dataSource() {
             return new DriverManagerDataSource("jdbc:h2:mem:club;DB_CLOSE_DELAY=-1");
+        }
+
+        @Bean
+        JdbcTemplate jdbc(DataSource source) {
+            return new JdbcTemplate(source);
         }
     }
 
