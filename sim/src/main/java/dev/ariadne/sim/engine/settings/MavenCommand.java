@@ -45,7 +45,8 @@ public final class MavenCommand {
             words.addAll(repeatedArguments(argumentsOfMaven()));
         }
         if (!module.isEmpty()) {
-            words.add("-pl " + BuildTool.quoted(module) + " -am -D" + (isFailsafe ? "failsafe" : "surefire")
+            String upstream = execution != null && buildsOneModule(argumentsOfMaven()) ? "" : " -am";
+            words.add("-pl " + BuildTool.quoted(module) + upstream + " -D" + (isFailsafe ? "failsafe" : "surefire")
                     + ".failIfNoSpecifiedTests=false");
         }
         if (isFailsafe && execution == null) {
@@ -53,6 +54,23 @@ public final class MavenCommand {
         }
         words.add(BuildTool.quoted((isFailsafe ? "-Dit.test=" : "-Dtest=") + test));
         return String.join(" ", words);
+    }
+
+    /**
+     * Returns whether a build takes the other modules from the repository. With {@code -am}, its replay would use their class folders instead, and
+     * another class path can change the hash of a run.
+     */
+    static boolean buildsOneModule(List<String> arguments) {
+        List<String> words = arguments.stream()
+                .flatMap(word -> Splitter.on('=').limit(2).splitToStream(word))
+                .map(word -> word.equals("--projects") ? "-pl" : word)
+                .toList();
+        int option = words.indexOf("-pl");
+        return option >= 0
+                && option == words.lastIndexOf("-pl")
+                && option + 1 < words.size()
+                && words.get(option + 1).matches("[^-!,][^,]*")
+                && words.stream().noneMatch(word -> word.matches("-amd?|--also-make.*"));
     }
 
     /** Failsafe's fork reads a file of settings, which names the folder for its reports. */
