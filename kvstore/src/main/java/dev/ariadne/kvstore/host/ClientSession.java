@@ -23,11 +23,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a {@link KvClient} to a real transport, for the blocking and the asynchronous client. Not thread-safe. */
 final class ClientSession {
-    private static final SecureRandom IDS = new SecureRandom();
+    /** The source of client IDs outside a simulator. */
+    static final LongSupplier RANDOM_IDS = new SecureRandom()::nextLong;
 
     final KvClient core;
     private final Cancellation cancellation;
@@ -47,8 +49,12 @@ final class ClientSession {
 
     /** @param forwards whether the transport honours all components of an {@link Attempt} */
     ClientSession(ClientConfig config, boolean forwards, Cancellation cancellation) {
+        this(config, forwards, cancellation, RANDOM_IDS);
+    }
+
+    ClientSession(ClientConfig config, boolean forwards, Cancellation cancellation, LongSupplier ids) {
         this.cancellation = cancellation;
-        core = new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong()));
+        core = new KvClient(config, ids.getAsLong(), new SplittableRandom(ids.getAsLong()));
         core.renewExpiredSessions();
         if (forwards) {
             core.useForwarding();

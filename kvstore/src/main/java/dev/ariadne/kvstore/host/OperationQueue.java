@@ -25,7 +25,7 @@ final class OperationQueue {
     private final int runningMax;
     private final long attemptNanos;
     private final Executor callbacks;
-    private final ScheduledThreadPoolExecutor timer = SessionPool.newTimer();
+    private final ScheduledThreadPoolExecutor timer = ThreadAlarms.newTimer();
 
     /** The queued operations with their alarms. This field and the following ones are guarded by {@code this}. */
     private final Map<Task, Future<?>> waiting = new LinkedHashMap<>();

@@ -6,13 +6,11 @@ import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.internal.http.RpcOptions;
 import dev.ariadne.raft.membership.NodeId;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,16 +30,22 @@ final class RpcForwarder {
     private final Supplier<@Nullable NodeId> leader;
     private final Function<Attempt, CompletableFuture<KvReply>> transport;
     private final PendingCommands pending = new PendingCommands();
-    private final Map<CompletableFuture<KvReply>, Attempt> forwarded = new ConcurrentHashMap<>();
-    private final ScheduledThreadPoolExecutor timer = SessionPool.newTimer();
+    private final Alarms alarms;
+
+    /** The forwarded requests in flight, oldest first. */
+    private final Map<CompletableFuture<KvReply>, Attempt> forwarded =
+            Collections.synchronizedMap(new LinkedHashMap<>());
 
     /** @param transport reaches this node and the other nodes */
     RpcForwarder(
-            NodeId self, Supplier<@Nullable NodeId> leader, Function<Attempt, CompletableFuture<KvReply>> transport) {
+            NodeId self,
+            Supplier<@Nullable NodeId> leader,
+            Function<Attempt, CompletableFuture<KvReply>> transport,
+            Alarms alarms) {
         this.self = self;
         this.leader = leader;
         this.transport = transport;
-        timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        this.alarms = alarms;
     }
 
     CompletableFuture<KvReply> call(KvRequest request, RpcOptions options) {
@@ -90,8 +94,11 @@ final class RpcForwarder {
      * Ends the requests that wait for an earlier leader, so that their clients retry. An administrative request keeps
      * waiting, because it may have caused the change.
      */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     void onNewLeader(@Nullable NodeId elected) {
-        forwarded.forEach((reply, attempt) -> {
+        Map<CompletableFuture<KvReply>, Attempt> inFlight = new LinkedHashMap<>();
+        forwarded.forEach(inFlight::put); // callbacks must run outside the map's lock
+        inFlight.forEach((reply, attempt) -> {
             if (elected != null
                     && !elected.equals(attempt.to())
                     && !(attempt.request().body() instanceof Administration)) {
@@ -110,11 +117,10 @@ final class RpcForwarder {
                 reply.complete(new KvReply.Unknown(request.id()));
             }
         };
-        Future<?> alarm = timer.schedule(check, step, TimeUnit.NANOSECONDS);
-        var unused = reply.thenRun(() -> alarm.cancel(false));
+        var unused = reply.thenRun(alarms.set(check, step));
     }
 
     void close() {
-        timer.shutdownNow();
+        alarms.close();
     }
 }

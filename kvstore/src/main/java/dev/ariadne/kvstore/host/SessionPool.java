@@ -15,9 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +29,10 @@ final class SessionPool {
     private final Supplier<ClientSession> sessions;
     private final Supplier<List<NodeId>> nodes;
     private final Function<Attempt, CompletableFuture<KvReply>> transport;
+    private final Alarms alarms;
     private final Executor afterAlarm;
-    private final long origin = System.nanoTime();
     private final ConcurrentLinkedDeque<PooledSession> idle = new ConcurrentLinkedDeque<>();
     private final Queue<PooledSession> all = new ConcurrentLinkedQueue<>();
-    private final ScheduledThreadPoolExecutor alarms = newTimer();
 
     private volatile boolean closed;
     private volatile @Nullable NodeId leader;
@@ -51,22 +47,13 @@ final class SessionPool {
             Supplier<ClientSession> sessions,
             Supplier<List<NodeId>> nodes,
             Function<Attempt, CompletableFuture<KvReply>> transport,
+            Alarms alarms,
             Executor afterAlarm) {
         this.sessions = sessions;
         this.nodes = nodes;
         this.transport = transport;
+        this.alarms = alarms;
         this.afterAlarm = afterAlarm;
-    }
-
-    /** Returns a timer whose daemon thread starts with its first task. */
-    static ScheduledThreadPoolExecutor newTimer() {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, body -> {
-            Thread thread = new Thread(body, "kv-client-alarms");
-            thread.setDaemon(true);
-            return thread;
-        });
-        timer.setRemoveOnCancelPolicy(true);
-        return timer;
     }
 
     CompletableFuture<Outcome> execute(Operation operation, long nanosMax) {
@@ -93,11 +80,11 @@ final class SessionPool {
     void close() {
         closed = true;
         all.forEach(session -> session.process(Optional::empty).run());
-        alarms.shutdownNow();
+        alarms.close();
     }
 
     private long now() {
-        return System.nanoTime() - origin;
+        return alarms.now();
     }
 
     /** A session with its current operation and its alarm. */
@@ -108,14 +95,14 @@ final class SessionPool {
         private CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
         /**
-         * The time at which {@link #alarm} wakes the client. Invariant: this time is not later than
+         * The time at which the alarm wakes the client. Invariant: this time is not later than
          * {@code core.nextWake()}. It may be earlier, because an operation that finishes in time leaves its alarm to
          * the next operation. Scheduling and cancelling an alarm for each operation would cost more than most
          * operations do.
          */
         private long alarmAt = Long.MAX_VALUE;
 
-        private @Nullable Future<?> alarm;
+        private Runnable cancelAlarm = NOTHING;
 
         PooledSession(ClientSession session) {
             this.session = session;
@@ -172,11 +159,9 @@ final class SessionPool {
             if (due >= alarmAt) {
                 return;
             }
-            if (alarm != null) {
-                alarm.cancel(false);
-            }
+            cancelAlarm.run();
             alarmAt = due;
-            alarm = alarms.schedule(this::ring, Math.max(0, due - now()), TimeUnit.NANOSECONDS);
+            cancelAlarm = alarms.set(this::ring, Math.max(0, due - now()));
         }
 
         private void ring() {

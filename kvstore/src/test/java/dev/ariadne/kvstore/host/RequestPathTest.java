@@ -132,7 +132,8 @@ class RequestPathTest extends KvNodeFixture {
                 attempt -> attempt.to().equals(self)
                         ? CompletableFuture.completedFuture(
                                 new KvReply.Refused(request.id(), KvReply.Reason.NOT_LEADER, silent))
-                        : new CompletableFuture<>());
+                        : new CompletableFuture<>(),
+                new ThreadAlarms());
         var reply = forwarder.call(request, new RpcOptions(SECOND, List.of(silent)));
         assertThat(reply).isNotDone();
         forwarder.onNewLeader(NodeId.of(3));

@@ -15,8 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Converts the outcome of an operation to an HTTP response. */
-final class OutcomeResponses {
+public final class OutcomeResponses {
     private OutcomeResponses() {}
+
+    /** Returns the HTTP status of an outcome. */
+    public static int status(Operation operation, Outcome outcome) {
+        return of(operation, outcome).status();
+    }
 
     static CompletableFuture<ApiResponse> execute(HttpApi.Backend backend, Operation operation) {
         return backend.execute(operation).thenApply(outcome -> of(operation, outcome));
