@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.steps;
 
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.core.Role;
+import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.steps.Service.RequestKind;
@@ -13,6 +14,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +112,8 @@ final class Adversary {
         usually(0.5, node -> plan(Verb.DISCONNECT, node.id, anyNode().id));
         usually(4, this::cut);
         usually(cluster.settings().sharesTime() ? 6 : 2, node -> depose(anyLeader(node)));
-        usually(1.5, this::leaveBehind);
+        usually(2, this::leaveBehind);
+        usually(1.5, this::endure);
         usually(2, node -> anyKind(node).ifPresent(kind -> hold(Verb.DELAY_KIND.of(kind, node.id))));
         usually(2, node -> hold(Verb.STALL_DISK.of(node.id)));
         usually(2, node -> hold(Verb.DELAY_RESULTS.of(node.id)));
@@ -254,9 +257,14 @@ final class Adversary {
         }
     }
 
-    /** Most requests go to a leader, because other nodes reject them. */
+    private void slowDown(StepNode slow) {
+        cluster.nodes().forEach(node -> drift(cluster.node(node), node == slow.id));
+    }
+
+    /** Most requests go to a leader, unless the other nodes forward them. */
     private void request(RequestKind kind, StepNode node) {
-        boolean prefersLeader = draws.nextInt(kind == RequestKind.READ ? 2 : 4) > 0;
+        boolean isForwarded = kind == RequestKind.WRITE && cluster.settings().requestPath() != StepClient.Path.DIRECT;
+        boolean prefersLeader = draws.nextInt(kind == RequestKind.READ || isForwarded ? 2 : 4) > 0;
         send(kind, prefersLeader ? anyLeader(node) : node);
     }
 
@@ -290,15 +298,26 @@ final class Adversary {
         }
     }
 
+    /** Lets a cut outlast the nodes' timeouts. Single random ticks rarely add up to that. */
+    private void endure(StepNode node) {
+        if (beginSequence()) {
+            cut(node);
+            pass(cluster.settings().electionTicks() * (1 + draws.nextInt(3)) + 2);
+        }
+    }
+
     /** Has another node take over from a leader that cannot notice it. */
     private void depose(StepNode leader) {
         List<Integer> others = othersThan(leader);
-        if (!leader.isLeader() || others.isEmpty() || !beginSequence()) {
+        List<Integer> voters = leader.isLeader()
+                ? others.stream().filter(id -> isVoter(id, leader)).toList()
+                : List.of();
+        if (voters.isEmpty() || !beginSequence()) {
             return;
         }
-        StepNode successor = cluster.node(pick(others));
+        StepNode successor = cluster.node(pick(voters));
         Move isolation = (draws.nextBoolean() ? Verb.DROP : Verb.DELAY).of(leader.id, "<->", others);
-        switch (draws.nextInt(cluster.settings().sharesTime() ? 5 : 4)) {
+        switch (draws.nextInt(cluster.settings().sharesTime() && voters.size() > 1 ? 7 : 4)) {
             case 0 -> {
                 passHeartbeat();
                 whenIdle.add(() -> {
@@ -307,7 +326,7 @@ final class Adversary {
                 });
             }
             case 1 -> deposeAndReturn(leader, successor, isolation);
-            case 4 -> deposeByRestart(leader, successor, isolation);
+            case 4, 5, 6 -> deposeByWaitingCandidate(leader, successor, isolation);
             default -> deposeByTimeout(leader, successor, isolation);
         }
     }
@@ -321,10 +340,8 @@ final class Adversary {
             whenIdle.add(() -> timeOut(successor));
             return;
         }
-        whenIdle.add(() -> cluster.nodes().forEach(node -> drift(cluster.node(node), node == leader.id)));
-        for (int tick = 0; tick <= cluster.settings().electionTicks(); tick++) {
-            whenIdle.add(() -> plan(Verb.TICK_ALL));
-        }
+        whenIdle.add(() -> slowDown(leader));
+        pass(cluster.settings().electionTicks() + 1);
     }
 
     /** The old leader returns as a candidate with a long uncommitted tail, as in figure 8 of the Raft paper. */
@@ -348,37 +365,53 @@ final class Adversary {
         whenIdle.add(() -> timeOut(leader));
     }
 
-    /** The vote requests of a follower that was cut off arrive just after the other followers have restarted. */
-    private void deposeByRestart(StepNode leader, StepNode successor, Move isolation) {
-        Hold cut = hold(Verb.DELAY.of(successor.id, "<->", othersThan(successor)));
+    /** A follower that was cut off is already campaigning at the first moment at which the other followers might vote. */
+    private void deposeByWaitingCandidate(StepNode leader, StepNode successor, Move isolation) {
+        int electionTicks = cluster.settings().electionTicks();
         List<Integer> voters =
                 othersThan(leader).stream().filter(id -> id != successor.id).toList();
-        for (int tick = 0; tick < 2 * cluster.settings().electionTicks(); tick++) {
-            whenIdle.add(() -> plan(Verb.TICK_ALL));
+        passHeartbeat();
+        whenIdle.add(() -> hold(Verb.DELAY.of(successor.id, "<->", othersThan(successor))));
+        pass(2 * electionTicks + 2);
+        whenIdle.add(() -> holdAlso(isolation));
+        if (draws.nextBoolean()) {
+            whenIdle.add(() -> voters.forEach(voter -> plan(Verb.CRASH, voter, anyCrash())));
+        } else {
+            whenIdle.add(() -> slowDown(leader));
+            pass(electionTicks - draws.nextInt(2));
         }
-        whenIdle.add(() -> {
-            voters.forEach(voter -> plan(Verb.CRASH, voter, anyCrash()));
-            hold(isolation);
-            release(cut);
-        });
+        whenIdle.add(() -> List.copyOf(holds).stream()
+                .filter(hold -> !hold.fault().equals(isolation))
+                .forEach(this::release));
     }
 
-    /** Returns false if another tactic with several parts is in progress. Random moves disturb half of these tactics. */
+    /** Returns false if another tactic with several parts is in progress. Other faults disturb only half of these tactics. */
     private boolean beginSequence() {
-        boolean isFree = whenIdle.isEmpty();
-        isUndisturbed = isFree ? draws.nextBoolean() : isUndisturbed;
-        return isFree;
+        if (!whenIdle.isEmpty()) {
+            return false;
+        }
+        isUndisturbed = draws.nextBoolean();
+        if (isUndisturbed) {
+            List.copyOf(holds).forEach(this::release);
+        }
+        return true;
     }
 
     private void passHeartbeat() {
-        for (int tick = 0; tick < cluster.knobs().get(Knob.HEARTBEAT_TICKS); tick++) {
+        pass(cluster.knobs().get(Knob.HEARTBEAT_TICKS));
+    }
+
+    private void pass(long ticks) {
+        for (int tick = 0; tick < ticks; tick++) {
             whenIdle.add(() -> plan(Verb.TICK_ALL));
         }
     }
 
+    /** Some of the entries change the members, so that lost tails and snapshots contain such changes too. */
     private void write(StepNode leader, int requests) {
         for (int request = 0; request < requests; request++) {
-            whenIdle.add(() -> send(RequestKind.WRITE, leader));
+            boolean changes = cluster.knobs().get(Knob.SPARES) > 0 && draws.nextInt(4) == 0;
+            whenIdle.add(() -> send(changes ? RequestKind.CHANGE : RequestKind.WRITE, leader));
         }
     }
 
@@ -390,22 +423,31 @@ final class Adversary {
         send(RequestKind.READ, stale);
     }
 
-    /** Makes a follower miss entries, which the leader then compacts. */
+    /**
+     * Makes a follower miss entries, or the leader miss their acknowledgements. The node that is ahead then compacts its log.
+     */
     private void leaveBehind(StepNode follower) {
         StepNode leader = anyLeader(follower);
         if (leader.id == follower.id || !beginSequence()) {
             return;
         }
-        Hold cut = hold(Verb.DROP.of(leader.id, "->", follower.id));
+        boolean losesEntries = draws.nextInt(4) > 0;
+        StepNode ahead = losesEntries ? leader : follower;
+        StepNode behind = losesEntries ? follower : leader;
+        Hold cut = hold(Verb.DROP.of(ahead.id, "->", behind.id));
         write(leader, 1 + draws.nextInt(4));
-        whenIdle.add(() -> plan(Verb.SNAPSHOT, leader.id));
+        whenIdle.add(() -> plan(Verb.SNAPSHOT, ahead.id));
         whenIdle.add(() -> {
             release(cut);
-            if (draws.nextBoolean()) { // hits the installation of the snapshot
-                plan(Verb.CRASH_IN_CALL, follower.id, anyCrash(), 1 + draws.nextInt(30));
+            if (draws.nextInt(3) == 0) { // hits the installation of the snapshot
+                plan(Verb.CRASH_IN_CALL, behind.id, anyCrash(), 1 + draws.nextInt(30));
             }
         });
         passHeartbeat();
+    }
+
+    private static boolean isVoter(int node, StepNode leader) {
+        return Objects.requireNonNull(leader.raft()).configuration().isVoter(NodeId.of(node));
     }
 
     private List<Integer> othersThan(StepNode node) {
@@ -416,6 +458,11 @@ final class Adversary {
         if (holds.size() >= holdsMax) {
             releaseAny();
         }
+        return holdAlso(fault);
+    }
+
+    /** Begins a fault without ending another one, even if that exceeds the limit. */
+    private Hold holdAlso(Move fault) {
         planned.add(fault);
         Hold hold = draws.nextInt(3) == 0
                 ? new Hold(fault, turn + 600, elections + 1 + draws.nextInt(3))

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.steps;
 
 import dev.ariadne.raft.codec.CodecException;
+import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
@@ -41,7 +42,7 @@ final class StepNetwork {
     private final int size;
     private final List<Packet> inFlight = new ArrayList<>();
 
-    /** For each receiver, all messages that other nodes have sent to it, by kind and oldest first. */
+    /** For each receiver, all messages of Raft that other nodes have sent to it, by kind and oldest first. */
     private final Map<Integer, SortedMap<String, List<Packet>>> history = new TreeMap<>();
 
     /** For each one-way link between nodes, the number of faults that drop its messages. */
@@ -62,12 +63,17 @@ final class StepNetwork {
         Packet packet = new Packet(
                 from, to, content, Bytes.wrap(bytes), receiver, world.trace().cause());
         record(EventKind.SEND, packet);
-        if (isBetweenNodes(packet)) {
+        if (content instanceof Message) {
             sentTo(to).computeIfAbsent(packet.kind(), kind -> new ArrayList<>()).add(packet);
         }
         if (!dropIfCut(packet)) {
             inFlight.add(packet);
         }
+    }
+
+    /** Sends a message that has no encoding here, so that corruption does not affect it. */
+    void send(int from, int to, Object content, Runnable onArrival) {
+        send(from, to, content, new byte[1], bytes -> onArrival.run());
     }
 
     private SortedMap<String, List<Packet>> sentTo(int node) {
@@ -207,7 +213,7 @@ final class StepNetwork {
         return sentTo(to).getOrDefault(kind, List.of()).size();
     }
 
-    /** Delivers an earlier message between nodes, or the oldest of its kind if the age is too high. A client's connection never repeats a message. */
+    /** Delivers an earlier message of Raft, or the oldest of its kind if the age is too high. An HTTP connection never repeats a message. */
     void resend(String kind, int to, int age) {
         List<Packet> sent = sentTo(to).get(kind);
         if (sent != null) {

@@ -47,6 +47,9 @@ public enum StepScenario implements PlanSource {
         knobs.put(StepSettings.SHUFFLE, Long.toString(oneOf(draws, 0, 1, 1, 1)));
         knobs.put(StepSettings.REORDER_PERCENT, Long.toString(oneOf(draws, 0, 10, 50, 100)));
         knobs.put(StepSettings.REPORT_PROGRESS, Long.toString(oneOf(draws, 0, 1)));
+        if (this == STORE) {
+            knobs.put(StepSettings.REQUEST_PATH, Long.toString(oneOf(draws, 0, 0, 0, 1, 2)));
+        }
         return new Plan(text, seed, knobs, List.of(), List.of());
     }
 
@@ -86,7 +89,7 @@ public enum StepScenario implements PlanSource {
                 .with(Knob.UNCOMMITTED_BYTES, draws.nextInt(4) == 0 ? 64L << draws.nextInt(3) : 1 << 26)
                 .with(Knob.SNAPSHOT_ENTRIES, 2L << draws.nextInt(7))
                 .with(Knob.CATCH_UP_ENTRIES, oneOf(draws, 0, 1, 3))
-                .with(Knob.CHUNK_BYTES, oneOf(draws, 128 + valueBytes, 1 << 16, 1 << 16))
+                .with(Knob.CHUNK_BYTES, oneOf(draws, 64 + valueBytes, 128 + valueBytes, 1 << 16, 1 << 16))
                 .with(Knob.SEGMENT_BYTES, 256L << draws.nextInt(6))
                 .with(Knob.SESSIONS, oneOf(draws, 2, 16, 16, 16))
                 .with(Knob.WAITING, 2L << draws.nextInt(5));

@@ -15,13 +15,21 @@ import java.util.TreeMap;
  * @param shuffles whether messages and disk work run in a random order. Otherwise, the disks finish their work first.
  * @param reorderPercent the chance that a random message arrives instead of the oldest one
  * @param reportsProgress whether the nodes report their durable state to each other on each tick, as the real host does
+ * @param requestPath how the requests of the store's clients reach the leader
  */
-record StepSettings(Knobs knobs, int randomSteps, boolean shuffles, int reorderPercent, boolean reportsProgress) {
+record StepSettings(
+        Knobs knobs,
+        int randomSteps,
+        boolean shuffles,
+        int reorderPercent,
+        boolean reportsProgress,
+        StepClient.Path requestPath) {
 
     static final String RANDOM_STEPS = "random-steps";
     static final String SHUFFLE = "shuffle";
     static final String REORDER_PERCENT = "reorder-percent";
     static final String REPORT_PROGRESS = "report-progress";
+    static final String REQUEST_PATH = "request-path";
 
     /** Without leases, any drift is safe. A clock that stands still is covered by the ticks of single nodes. */
     private static final int DRIFT_PERCENT_MAX = 50;
@@ -33,7 +41,10 @@ record StepSettings(Knobs knobs, int randomSteps, boolean shuffles, int reorderP
         boolean shuffles = take(rest, SHUFFLE, 1) == 1;
         int reorderPercent = take(rest, REORDER_PERCENT, 100);
         boolean reportsProgress = take(rest, REPORT_PROGRESS, 1) == 1;
-        return new StepSettings(Knobs.fromText(rest), randomSteps, shuffles, reorderPercent, reportsProgress);
+        StepClient.Path[] paths = StepClient.Path.values();
+        StepClient.Path requestPath = paths[take(rest, REQUEST_PATH, paths.length - 1)];
+        return new StepSettings(
+                Knobs.fromText(rest), randomSteps, shuffles, reorderPercent, reportsProgress, requestPath);
     }
 
     private static int take(Map<String, String> text, String name, int max) {

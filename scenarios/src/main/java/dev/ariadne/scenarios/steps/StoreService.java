@@ -16,6 +16,7 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange.Kind;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
+import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.MemberChange;
@@ -58,8 +59,13 @@ final class StoreService implements Service {
     private final List<StepClient> clients = new ArrayList<>();
     private final Workload workload;
 
+    /** Whether the clients use the request paths of the nodes. */
+    private final boolean hasFronts;
+
     /** The running nodes. */
     private final Map<Integer, KvServer> servers = new TreeMap<>();
+
+    private final Map<Integer, StepFront> fronts = new TreeMap<>();
 
     private long directRequests;
     private long values;
@@ -67,9 +73,15 @@ final class StoreService implements Service {
     StoreService(StepCluster cluster) {
         this.cluster = cluster;
         oracles = cluster.oracles();
+        hasFronts = cluster.settings().requestPath() != StepClient.Path.DIRECT;
         historyCheck = new HistoryCheck(cluster.counts(), what -> oracles.report("Linearizability", 0, what));
         for (int number = 0; number < cluster.knobs().get(Knob.CLIENTS); number++) {
-            clients.add(new StepClient(cluster, this, number));
+            clients.add(
+                    switch (cluster.settings().requestPath()) {
+                        case DIRECT -> new DirectClient(cluster, this, number);
+                        case HTTP -> new HttpClient(cluster, this, number);
+                        case JAVA -> new JavaClient(cluster, this, number);
+                    });
         }
         workload = new Workload(
                 cluster.world(),
@@ -90,6 +102,8 @@ final class StoreService implements Service {
         KvServer server = new KvServer(
                 cluster.knobs().server(), machine -> node.recover(machine, node::send, event -> {}), node::buggify);
         servers.put(node.id, server);
+        StepFront front = new StepFront(cluster, this, node, server);
+        fronts.put(node.id, front);
         oracles.up(node.id, server);
         return new Server() {
             @Override
@@ -105,6 +119,7 @@ final class StoreService implements Service {
             @Override
             public void disconnected(long now, NodeId peer) {
                 server.disconnected(now, peer);
+                front.disconnected(peer);
             }
 
             @Override
@@ -114,8 +129,10 @@ final class StoreService implements Service {
 
             @Override
             public void flush() {
-                server.flush();
-                oracles.handled(node.id, server);
+                do {
+                    server.flush();
+                    oracles.handled(node.id, server);
+                } while (hasFronts && front.runTask());
             }
         };
     }
@@ -128,12 +145,17 @@ final class StoreService implements Service {
     @Override
     public void stopped(StepNode node) {
         servers.remove(node.id);
+        fronts.remove(node.id);
+        fronts.values().forEach(front -> front.disconnected(NodeId.of(node.id)));
         clients.forEach(client -> client.disconnected(node));
     }
 
     @Override
     public void advance(long nanos) {
-        clients.forEach(client -> client.advance(nanos));
+        for (StepClient client : clients) {
+            client.clock += nanos;
+            client.wake();
+        }
     }
 
     // ---- requests
@@ -142,11 +164,24 @@ final class StoreService implements Service {
     void request(StepNode node, KvRequest request, Consumer<KvReply> onReply) {
         KvServer server = servers.get(node.id);
         if (server != null) {
-            oracles.requested(node.id, request);
-            node.input(running -> server.request(node.clock, request, reply -> {
-                oracles.replying(node.id, request, reply, server.node().applied());
-                onReply.accept(reply);
-            }));
+            node.input(running -> serve(node, server, request, onReply));
+        }
+    }
+
+    /** Passes a request to a node's server during an input of that node. */
+    void serve(StepNode node, KvServer server, KvRequest request, Consumer<KvReply> onReply) {
+        oracles.requested(node.id, request);
+        server.request(node.clock, request, reply -> {
+            oracles.replying(node.id, request, reply, server.node().applied());
+            onReply.accept(reply);
+        });
+    }
+
+    /** Gives an input to a node's request path, unless the node is down. */
+    void atFront(StepNode node, Consumer<StepFront> input) {
+        StepFront front = fronts.get(node.id);
+        if (front != null) {
+            node.input(running -> input.accept(front));
         }
     }
 
@@ -175,7 +210,7 @@ final class StoreService implements Service {
                     text,
                     clients.size() - 1);
             return node -> {
-                clients.get(operation.client()).aimAt(node);
+                clients.get(operation.client()).firstNodes.add(node);
                 workload.start(operation);
             };
         }
@@ -234,7 +269,9 @@ final class StoreService implements Service {
         return switch (kind) {
             case WRITE -> operation(draws, "put", "put", "put", "put", "put", "delete", "cas", "revise");
             case READ ->
-                operation(draws, "get", "get", "get", "get", "leased", "leased", "range", "range", "watch", "stale");
+                cluster.settings().sharesTime() && draws.nextBoolean()
+                        ? operation(draws, "leased")
+                        : operation(draws, "get", "get", "get", "get", "leased", "range", "range", "watch", "stale");
             case TRANSFER -> Optional.of("transfer " + anyNode(draws));
             case CHANGE ->
                 cluster.knobs().get(Knob.SPARES) == 0 ? Optional.empty() : Optional.of(randomChange(node, draws));
@@ -258,18 +295,24 @@ final class StoreService implements Service {
     }
 
     private String randomChange(StepNode node, Draws draws) {
-        if (Objects.requireNonNull(node.raft()).configuration().isJoint() && draws.nextBoolean()) {
+        Configuration current = Objects.requireNonNull(node.raft()).configuration();
+        int other = anyNode(draws);
+        if (current.isJoint() && draws.nextInt(3) == 0) {
             return "change auto"; // leaves the joint configuration
+        } else if (!current.members().contains(NodeId.of(other))) {
+            return "change " + anyTransition(draws) + (draws.nextBoolean() ? " l" : " v") + other;
         } else if (draws.nextInt(5) == 0) {
-            return (draws.nextBoolean() ? "promote " : "add ") + anyNode(draws);
+            return (draws.nextBoolean() ? "promote " : "add ") + other;
         }
-        StringBuilder text = new StringBuilder("change ");
-        text.append(List.of("auto", "auto", "auto", "auto", "joint_implicit", "joint_explicit")
-                .get(draws.nextInt(6)));
+        StringBuilder text = new StringBuilder("change " + anyTransition(draws));
         for (int left = draws.nextBoolean() ? 0 : draws.nextInt(3); left >= 0; left--) {
             text.append(' ').append("vvlr".charAt(draws.nextInt(4))).append(anyNode(draws));
         }
         return text.toString();
+    }
+
+    private static String anyTransition(Draws draws) {
+        return List.of("auto", "auto", "joint_implicit", "joint_explicit").get(draws.nextInt(4));
     }
 
     private int anyNode(Draws draws) {
@@ -280,12 +323,22 @@ final class StoreService implements Service {
 
     @Override
     public boolean isWaiting() {
-        return oracles.owesResponse() || !workload.isIdle();
+        return oracles.owesResponse()
+                || !workload.isIdle()
+                || fronts.values().stream().anyMatch(StepFront::owesResponse);
     }
 
     @Override
     public void checkResponses() {
         oracles.checkResponses();
+        fronts.forEach((node, front) -> {
+            if (front.owesResponse()) {
+                oracles.report("Responds", node, "its request path never responds to a request");
+            }
+        });
+        if (!workload.isIdle()) {
+            oracles.report("Responds", 0, "a client never ends its operation");
+        }
     }
 
     @Override

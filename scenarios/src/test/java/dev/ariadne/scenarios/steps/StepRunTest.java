@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StepRunTest {
 
@@ -57,6 +58,24 @@ class StepRunTest {
 
         assertThat(run.violation()).isNull();
         assertThat(run.counts().get(Count.DONE_UNDER_FAULTS)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2"})
+    void follower_forwards_a_write_unless_it_is_cut_off_from_the_leader(String path) {
+        Plan plan = plan("steps", "time out 1", "at 2 client=0 put k a", "drop 2 <-> 1", "at 2 client=1 put k b");
+        StepRun run = StepRun.of(plan.withKnob("request-path", path), new Trace());
+
+        assertThat(run.violation()).isNull();
+        assertThat(run.counts().get(Count.DONE_UNDER_FAULTS)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2"})
+    void request_path_is_deterministic(String path) {
+        StepRun generated = StepRun.of(StepScenario.STORE.plan(4).withKnob("request-path", path), new Trace());
+
+        assertThat(hash(StepRun.of(generated.recordedPlan(), new Trace()))).isEqualTo(hash(generated));
     }
 
     @Test
