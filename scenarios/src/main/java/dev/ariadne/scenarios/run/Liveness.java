@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first phase heals only a core: a random set of nodes that holds a quorum of every configuration that any node
  * still uses. The other nodes stay connected, and their faults become permanent. Every client must still complete a
- * write and a read. The check does not help: the cluster itself must replace a faulty leader.
+ * write and a read. The check does not help: the cluster itself must replace a faulty leader. The deadline is
+ * 30 election timeouts plus 9 s. It does not apply if a faulty leader is slow but still works, if that leader keeps its
+ * role because CheckQuorum is off, or if the quorum has changed.
  *
  * <p>The second phase heals all nodes, which must then also reach agreement and respond. The last phase checks that an
  * idle cluster becomes quiescent.

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
@@ -9,8 +10,6 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.oracle.Count;
-import dev.ariadne.scenarios.production.ProductionScenario;
-import dev.ariadne.scenarios.production.RequestCoverage;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.batch.TestParts;
 import dev.ariadne.sim.engine.run.OutputFolder;
@@ -19,7 +18,6 @@ import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -30,7 +28,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -49,22 +49,15 @@ final class ScenarioBatches {
 
     private final Map<String, Statistics> results = new TreeMap<>();
     private final CorpusConditions conditions = new CorpusConditions();
+    private final Set<String> reachedByFurtherSeeds = new TreeSet<>();
     private int plans;
 
     /**
      * Returns the regression plans, the regression seeds and the corpus of a scenario as tests, or else the runs that the options select.
      * Options that choose seeds begin at seed 1, as they do in any other test.
      */
-    Stream<DynamicTest> of(Scenario scenario, SeedCorpus corpus, long... regressions) {
+    Stream<DynamicTest> of(PlanSource scenario, SeedCorpus corpus, long... regressions) {
         return of(scenario, corpus, regressionPlans(scenario), regressions);
-    }
-
-    /** Returns the regression plans and the first seeds of a scenario that has no corpus as tests. */
-    Stream<DynamicTest> firstSeeds(PlanSource scenario, int seeds) {
-        return of(
-                scenario,
-                new SeedBatch.Settings(1, seeds, List.of(), false, false, false, false),
-                regressionPlans(scenario));
     }
 
     /** Returns the corpus of a scenario on machines as tests. Its regression plans are too expensive for every build. */
@@ -72,15 +65,24 @@ final class ScenarioBatches {
         return of(scenario, corpus, Stream.empty());
     }
 
-    /** Returns the corpus of a production scenario as tests, followed by the test that it sends every request. */
-    Stream<DynamicTest> withEveryRequest(String name, SeedCorpus corpus) throws IOException {
-        return Stream.concat(onMachines(new ProductionScenario(name), corpus), reaches(name, RequestCoverage.of(name)));
+    /** Returns seeds that follow a batch as tests. A second batch would run its first seed twice. */
+    Stream<DynamicTest> furtherSeeds(PlanSource scenario, List<Long> seeds) {
+        return !runsWholeCorpus()
+                ? Stream.empty()
+                : seeds.stream()
+                        .map(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
+                            RunReport report = Run.of(scenario.plan(seed), new Trace());
+                            assertThat(report.violation())
+                                    .as("./ariadne replay %s --seed %s", scenario.text(), seed)
+                                    .isNull();
+                            reachedByFurtherSeeds.addAll(Maps.filterValues(report.situations(), times -> times > 0)
+                                    .keySet());
+                        }));
     }
 
     /** Returns a test that the corpus of a scenario, which must have run before it, has reached all given conditions. Other seeds have no such test. */
-    private Stream<DynamicTest> reaches(String scenario, List<String> required) {
-        Options options = new Options(option -> Optional.ofNullable(System.getProperty(option)));
-        if (selectsOtherRuns(options) || options.get(SimOption.SHARD).isPresent()) {
+    Stream<DynamicTest> reaches(String scenario, List<String> required) {
+        if (!runsWholeCorpus()) {
             return Stream.empty();
         }
         return Stream.of(DynamicTest.dynamicTest("every route and request", () -> {
@@ -89,10 +91,16 @@ final class ScenarioBatches {
                 throw new TestAbortedException("the seeds have not passed");
             }
             List<String> reached = totals.reached();
-            assertThat(required.stream().filter(name -> !reached.contains(name)))
-                    .as("requests that no default seed completes; select new seeds with ./ariadne corpus --machines")
+            assertThat(required.stream()
+                            .filter(name -> !reached.contains(name) && !reachedByFurtherSeeds.contains(name)))
+                    .as("requests that no seed completes; select new seeds with ./ariadne corpus --machines")
                     .isEmpty();
         }));
+    }
+
+    private static boolean runsWholeCorpus() {
+        Options options = new Options(option -> Optional.ofNullable(System.getProperty(option)));
+        return !selectsOtherRuns(options) && options.get(SimOption.SHARD).isEmpty();
     }
 
     private static boolean selectsOtherRuns(Options options) {
@@ -207,7 +215,7 @@ final class ScenarioBatches {
         }
         conditions.summary().ifPresent(lines::add);
         lines.add("Replayed plans and seeds: " + plans
-                + ". Run more seeds with ./ariadne fuzz node, or ./ariadne fuzz swarm.");
+                + ". Run more seeds with ./ariadne fuzz steps, or ./ariadne fuzz node.");
         write("scenarios.txt", lines);
     }
 

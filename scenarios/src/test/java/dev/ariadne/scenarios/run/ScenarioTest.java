@@ -4,6 +4,7 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
+import dev.ariadne.scenarios.production.RequestCoverage;
 import dev.ariadne.scenarios.steps.StepScenario;
 import java.io.IOException;
 import java.util.EnumSet;
@@ -21,24 +22,29 @@ class ScenarioTest {
     private static final SeedCorpus CORPUS = SeedCorpus.read(SeedCorpus.fileOfCheckout());
     private static final ScenarioBatches BATCHES = new ScenarioBatches();
 
+    @Tag("live")
     @TestFactory
     Stream<DynamicTest> node() {
         return BATCHES.onMachines(new NodeScenario(), CORPUS);
     }
 
+    @Tag("live")
     @TestFactory
     Stream<DynamicTest> production_replica() throws IOException {
-        return BATCHES.withEveryRequest(ProductionScenario.REPLICA_NAME, CORPUS);
+        String name = ProductionScenario.REPLICA_NAME;
+        return Stream.concat(
+                BATCHES.onMachines(new ProductionScenario(name), CORPUS),
+                BATCHES.reaches(name, RequestCoverage.of(name)));
     }
 
     @TestFactory
     Stream<DynamicTest> steps() {
-        return BATCHES.firstSeeds(StepScenario.STORE, 80);
+        return BATCHES.of(StepScenario.STORE, CORPUS);
     }
 
     @TestFactory
     Stream<DynamicTest> steps_replica() {
-        return BATCHES.firstSeeds(StepScenario.REPLICA, 40);
+        return BATCHES.of(StepScenario.REPLICA, CORPUS);
     }
 
     @TestFactory

@@ -35,14 +35,14 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
             names = "--seeds",
             paramLabel = "N",
             description = "Number of event-driven seeds to select from (default: ${DEFAULT-VALUE}).")
-    private int seeds = 2_000;
+    private int seeds = 2_400;
 
     @Option(
             names = "--budget",
             paramLabel = "EVENTS",
             description =
                     "Total cost of the selected event-driven seeds, in simulated events, where a disk call counts as several events (default: ${DEFAULT-VALUE}).")
-    private long budget = 4_200_000;
+    private long budget = 7_000_000;
 
     @Option(
             names = "--machines",

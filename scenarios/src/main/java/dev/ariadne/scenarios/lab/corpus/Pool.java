@@ -4,6 +4,7 @@ import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
+import dev.ariadne.scenarios.steps.StepScenario;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,9 @@ enum Pool {
     EVENTS(4),
     MACHINES(1);
 
+    /** The seeds of {@code steps} in one turn. They take about as long as one seed of each timed scenario. */
+    private static final int STEP_SEEDS = 30;
+
     /** The number of rounds of a {@link Survey}. */
     final int rounds;
 
@@ -21,13 +25,16 @@ enum Pool {
     }
 
     static Pool of(PlanSource scenario) {
-        return scenario instanceof Scenario ? EVENTS : MACHINES;
+        return scenario instanceof Scenario || scenario instanceof StepScenario ? EVENTS : MACHINES;
     }
 
     /** Returns the scenarios that get a seed in one turn of a survey. Their order is that of the corpus file. */
     List<PlanSource> turn() {
         if (this == EVENTS) {
-            return List.of(Scenario.values());
+            List<PlanSource> turn = new ArrayList<>(Collections.nCopies(STEP_SEEDS, StepScenario.STORE));
+            turn.addAll(Collections.nCopies(STEP_SEEDS / 3, StepScenario.REPLICA));
+            turn.addAll(List.of(Scenario.values()));
+            return turn;
         }
         List<PlanSource> turn = new ArrayList<>(List.of(new NodeScenario()));
         for (String name : List.of(ProductionScenario.STORE_NAME, ProductionScenario.REPLICA_NAME)) {

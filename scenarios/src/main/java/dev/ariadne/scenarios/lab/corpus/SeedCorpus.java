@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The selected seeds of the store's scenarios, as the corpus file stores them. */
@@ -26,8 +27,12 @@ public record SeedCorpus(List<Entry> entries) {
     /** The prefix of a condition that the plan determines, so that no change of the store can lose it. */
     public static final String PLANNED = "plans ";
 
+    /** A seed on machines takes as long as 200 other seeds, so {@code mvn test} runs only those with one of these conditions. */
+    private static final List<String> DEFAULT_MACHINE_CONDITIONS =
+            List.of(PLANNED + "production with TLS", PLANNED + "backup in production");
+
     private static final String HEADER = """
-            # The seeds that 'mvn test' runs. '%s' writes this file.
+            # The seeds that 'mvn test' and the live tests run. '%s' writes this file.
             # Each line has a scenario, a seed, and some of the conditions that the seed reached when it was selected, separated by tabs.
             """.formatted(COMMAND);
 
@@ -35,6 +40,10 @@ public record SeedCorpus(List<Entry> entries) {
     public record Entry(PlanSource scenario, long seed, List<String> conditions) {
         public Entry {
             conditions = List.copyOf(conditions);
+        }
+
+        public boolean runsOnMachines() {
+            return Pool.of(scenario) == Pool.MACHINES;
         }
     }
 
@@ -113,6 +122,16 @@ public record SeedCorpus(List<Entry> entries) {
             text.append('\n');
         }
         Files.writeString(file, text);
+    }
+
+    /** Returns the part of this corpus that {@code mvn test} runs. */
+    public SeedCorpus defaultPart() {
+        return filter(entry ->
+                !entry.runsOnMachines() || entry.conditions.stream().anyMatch(DEFAULT_MACHINE_CONDITIONS::contains));
+    }
+
+    public SeedCorpus filter(Predicate<Entry> isKept) {
+        return new SeedCorpus(entries.stream().filter(isKept).toList());
     }
 
     /** Returns the seeds of a scenario. A scenario that is newer than the corpus gets its first seeds, so that it runs too. */

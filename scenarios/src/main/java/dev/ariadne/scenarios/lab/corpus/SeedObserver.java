@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.lab.corpus;
 import com.google.common.primitives.Ints;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.Knob;
-import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Feature;
@@ -87,7 +86,7 @@ public final class SeedObserver implements BiFunction<String, Long, Observation>
     }
 
     private static boolean checksLiveness(RunReport run) {
-        return Knobs.fromText(run.plan().knobs()).get(Knob.SAFETY_ONLY) == 0
+        return run.plan().knobs().getOrDefault(Knob.SAFETY_ONLY.text(), "0").equals("0")
                 && run.counts().get(Count.QUORUMS_DAMAGED) == 0;
     }
 

@@ -14,7 +14,7 @@
  * the most value for their cost. A bug does not show every time that its feature is reached, so a seed takes only a share of a feature's
  * value and leaves the rest to further seeds. Common features lose their value after a few seeds, and rare ones decide the selection.
  *
- * <p>The seeds on machines have their own survey and budget, and {@code MachineFeatures} defines their goals.
+ * <p>The timed scenarios and those of the step scheduler compete for one budget. The seeds on machines have their own survey and budget, and {@code MachineFeatures} defines their goals.
  *
  * <p>Costs are computed from counters, so the same sources give the same corpus on every computer with the same JDK. The selection knows
  * nothing about the planted bugs, which therefore remain an independent measure of it.

@@ -59,23 +59,34 @@ record BugHunt(
     }
 
     /** Plants a bug, and describes the first seed of the corpus that fails. Returns nothing if all seeds pass. */
-    Optional<String> inCorpus(PlantedBug bug, Checkout checkout) throws IOException {
-        // The corpus is too short for the optimizing compiler to pay off.
-        PlantedJvm planted = new PlantedJvm(bug.name(), checkout.plant(bug), List.of("-XX:TieredStopAtLevel=1"));
+    Optional<String> inCorpus(PlantedBug bug, Checkout checkout, WarmJvm warm) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("corpus-hunt"));
         addJobs(arguments);
         List<String> failures = new ArrayList<>();
-        int exit = planted.run(arguments, line -> {
+        Consumer<String> onLine = line -> {
             if (line.startsWith(CorpusHuntCommand.ANSWER)) {
                 failures.add(line.substring(CorpusHuntCommand.ANSWER.length()));
             }
-        });
+        };
+        OptionalInt swapped = warm.hunt(bug, arguments, onLine);
+        int exit = swapped.isPresent()
+                ? swapped.getAsInt()
+                : shortLived(bug, checkout).run(arguments, onLine);
+        if (exit == 0 && failures.isEmpty()) {
+            arguments.add("--machines");
+            exit = shortLived(bug, checkout).run(arguments, onLine);
+        }
         require(exit == 0, bug, exit);
         return failures.stream().findFirst();
     }
 
+    /** The corpus is too short for the optimizing compiler to pay off. */
+    private static PlantedJvm shortLived(PlantedBug bug, Checkout checkout) throws IOException {
+        return new PlantedJvm(bug.name(), checkout.plant(bug), List.of("-XX:TieredStopAtLevel=1"));
+    }
+
     private List<First> firsts(PlantedBug bug, Checkout checkout, WarmJvm warm) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(bug.scenario().text()));
+        List<String> arguments = new ArrayList<>(List.of("hunt", bug.scenario().text()));
         arguments.addAll(List.of("--ranges", String.valueOf(ranges(bug)), "--seeds", String.valueOf(seeds(bug))));
         if (bug.kind() == Kind.BENIGN && !bug.expected().isEmpty()) {
             arguments.addAll(List.of("--ignore", Joiner.on(',').join(bug.expected())));
@@ -89,7 +100,6 @@ record BugHunt(
         };
         // A machine loads its own copy of the classes, which a swap would not reach.
         OptionalInt swapped = bug.runsOnMachines() ? OptionalInt.empty() : warm.hunt(bug, arguments, onLine);
-        arguments.add(0, "hunt");
         int exit = swapped.isPresent()
                 ? swapped.getAsInt()
                 : PlantedJvm.of(bug, checkout).run(arguments, onLine);

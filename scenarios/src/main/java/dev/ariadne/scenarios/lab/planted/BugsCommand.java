@@ -106,10 +106,11 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
             return check(checkout, bugs);
         } else if (proofs) {
             return prove(checkout, bugs);
-        } else if (corpus) {
-            return runCorpus(checkout, bugs);
         }
         try (WarmJvm warm = new WarmJvm(checkout)) {
+            if (corpus) {
+                return runCorpus(checkout, bugs, warm);
+            }
             return markdown ? show(checkout, bugs) : run(checkout, bugs, warm);
         }
     }
@@ -153,7 +154,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
         return wrong == 0 ? 0 : 1;
     }
 
-    private int runCorpus(Checkout checkout, List<PlantedBug> chosen) throws IOException {
+    private int runCorpus(Checkout checkout, List<PlantedBug> chosen, WarmJvm warm) throws IOException {
         Arguments.require(
                 scenario == null && ranges == null && seeds == null,
                 "--corpus excludes --scenario, --ranges and --seeds, because the corpus determines the runs");
@@ -165,7 +166,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
         int found = 0;
         for (PlantedBug bug : bugs) {
             try {
-                Optional<String> failure = new BugHunt(null, null, jobs).inCorpus(bug, checkout);
+                Optional<String> failure = new BugHunt(null, null, jobs).inCorpus(bug, checkout, warm);
                 out().println(bug.name() + ": " + failure.orElse("not found"));
                 out().flush();
                 found += failure.isPresent() ? 1 : 0;

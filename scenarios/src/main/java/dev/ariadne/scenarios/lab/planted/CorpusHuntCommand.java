@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Prints the first failing seed of the corpus. {@link BugsCommand} runs it with each bug planted. */
 @Command(name = "corpus-hunt", hidden = true, description = "Finds the first failing seed of the corpus.")
@@ -19,12 +20,17 @@ public final class CorpusHuntCommand extends BaseCommand implements Callable<Int
     /** The prefix of the result line, which is missing if all seeds pass. */
     static final String ANSWER = "corpus: ";
 
+    @Option(names = "--machines", description = "Run the seeds on machines instead of the event-driven seeds.")
+    private boolean machines;
+
     @Mixin
     private Batches batches = new Batches();
 
     @Override
     public Integer call() {
-        SeedCorpus corpus = SeedCorpus.read(SeedCorpus.fileOfCheckout());
+        SeedCorpus corpus = SeedCorpus.read(SeedCorpus.fileOfCheckout())
+                .defaultPart()
+                .filter(entry -> entry.runsOnMachines() == machines);
         for (PlanSource scenario : corpus.scenarios()) {
             Runner runner = batches.runner(scenario, List.of(scenario.text()));
             List<RunResult> failed = new ArrayList<>();

@@ -31,13 +31,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * Serves a {@link WarmJvm}. Each line of the input has a folder of patched classes and the arguments of {@link HuntCommand},
- * separated by tabs. The patched classes replace the original ones while that command runs.
+ * Serves a {@link WarmJvm}. Each line of the input has a folder of patched classes and a command line for {@link HuntCommand} or
+ * {@link CorpusHuntCommand}, separated by tabs. The patched classes replace the original ones while that command runs.
  */
 @Command(
         name = "warm-hunt",
         hidden = true,
-        description = "Runs 'hunt' with the patched classes that each line of the input names.")
+        description = "Runs 'hunt' or 'corpus-hunt' with the patched classes that each line of the input names.")
 public final class WarmHuntCommand extends BaseCommand implements Callable<Integer> {
 
     /** The prefix of the line that ends the output of a search. The exit code follows. */
@@ -66,8 +66,8 @@ public final class WarmHuntCommand extends BaseCommand implements Callable<Integ
             List<String> words = Splitter.on('\t').splitToList(line);
             List<ClassDefinition> originals = new ArrayList<>();
             if (swapIn(Path.of(words.get(0)), originals)) {
-                String[] arguments = words.subList(1, words.size()).toArray(String[]::new);
-                int exit = new CommandLine(new HuntCommand())
+                String[] arguments = words.subList(2, words.size()).toArray(String[]::new);
+                int exit = new CommandLine(words.get(1).equals("hunt") ? new HuntCommand() : new CorpusHuntCommand())
                         .setOut(out())
                         .setErr(err())
                         .execute(arguments);

@@ -33,7 +33,7 @@ final class WarmJvm implements Closeable {
     }
 
     /**
-     * Runs {@link HuntCommand} with a bug planted.
+     * Runs {@link HuntCommand} or {@link CorpusHuntCommand} with a bug planted.
      *
      * @param onLine receives every line of output
      * @return the exit code, or nothing if the bug's classes cannot be swapped, so that the bug needs its own JVM
