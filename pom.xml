@@ -61,8 +61,8 @@
     <tests.quiet>true</tests.quiet>
     <!-- Each further JVM loads JUnit, installs the agent and warms up again. Most modules run in parallel with others instead. -->
     <tests.forks>1</tests.forks>
-    <!-- Few other modules can run during the long tests of `sim` and `scenarios`, so one JVM would leave a processor idle. -->
-    <tests.forks.large>2</tests.forks.large>
+    <!-- The JVMs of `sim` and `scenarios`. With 2, the build ends sooner on an idle computer, but takes more CPU time. -->
+    <tests.forks.large>1</tests.forks.large>
     <!-- .ci/run tests one area at a time. These properties skip the tests of the modules that another area depends on. -->
     <tests.skip.sim>false</tests.skip.sim>
     <tests.skip.servers>false</tests.skip.servers>
@@ -525,7 +525,6 @@
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <tests.forks.large>1</tests.forks.large>
       </properties>
     </profile>
     <profile>
@@ -667,7 +666,6 @@
       <properties>
         <tests.left.out>none</tests.left.out>
         <tests.full>true</tests.full>
-        <tests.forks.large>1</tests.forks.large>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <tests.quiet>false</tests.quiet>
       </properties>

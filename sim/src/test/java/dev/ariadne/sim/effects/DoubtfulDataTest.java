@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which differences of rows are failures, and which are questions. */
+@Tag("live")
 class DoubtfulDataTest {
     enum Verdict {
         PASS,
