@@ -24,12 +24,14 @@ public final class ThreadlessRequestPath {
      * The environment of a node or of a Java client.
      *
      * @param transport sends a call to its receiver
+     * @param replies receives the reply with which each call ends
      * @param nodes supplies the nodes to contact when an operation starts
      * @param ids supplies the random IDs of clients
      * @param defects receives an unexpected exception, which a future would otherwise hide
      */
     public record Host(
             Consumer<PeerCall> transport,
+            Consumer<KvReply> replies,
             Supplier<List<NodeId>> nodes,
             LongSupplier ids,
             Alarms alarms,
@@ -37,6 +39,7 @@ public final class ThreadlessRequestPath {
 
         private CompletableFuture<KvReply> send(Attempt attempt) {
             PeerCall call = new PeerCall(attempt);
+            report(call.reply, replies);
             transport.accept(call);
             return call.reply;
         }

@@ -42,6 +42,7 @@ final class StepCalls {
         int node = endpoint < KvCluster.CLIENTS_FROM ? endpoint : 0;
         return new ThreadlessRequestPath.Host(
                 this::send,
+                store.rejectedCalls()::callEnded,
                 nodes,
                 ids::nextLong,
                 alarms,

@@ -56,6 +56,7 @@ final class StoreService implements Service {
     private final StepCluster cluster;
     private final Oracles oracles;
     private final HistoryCheck historyCheck;
+    private final RejectedCalls rejectedCalls;
     private final List<StepClient> clients = new ArrayList<>();
     private final Workload workload;
 
@@ -73,6 +74,7 @@ final class StoreService implements Service {
     StoreService(StepCluster cluster) {
         this.cluster = cluster;
         oracles = cluster.oracles();
+        rejectedCalls = new RejectedCalls(oracles);
         hasFronts = cluster.settings().requestPath() != StepClient.Path.DIRECT;
         historyCheck = new HistoryCheck(cluster.counts(), what -> oracles.report("Linearizability", 0, what));
         for (int number = 0; number < cluster.knobs().get(Knob.CLIENTS); number++) {
@@ -137,6 +139,10 @@ final class StoreService implements Service {
         };
     }
 
+    RejectedCalls rejectedCalls() {
+        return rejectedCalls;
+    }
+
     @Nullable
     KvServer server(int node) {
         return servers.get(node);
@@ -173,6 +179,7 @@ final class StoreService implements Service {
         oracles.requested(node.id, request);
         server.request(node.clock, request, reply -> {
             oracles.replying(node.id, request, reply, server.node().applied());
+            rejectedCalls.serverReplied(request, reply);
             onReply.accept(reply);
         });
     }
