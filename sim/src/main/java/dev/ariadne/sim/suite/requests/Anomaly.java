@@ -57,7 +57,17 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
                         .evidence()
                         .equals(other.mismatch.difference().evidence())
                 && (subject.kind() == Subject.Kind.FAULT
-                        || !Collections.disjoint(subject.endpoints(), theirs.endpoints()));
+                        ? failedStatements().equals(other.failedStatements())
+                        : !Collections.disjoint(subject.endpoints(), theirs.endpoints()));
+    }
+
+    /** A failed login and a failed logout of Essencium both leave an extra token, but fail at different statements. */
+    private List<String> failedStatements() {
+        return participants.stream()
+                .flatMap(participant -> participant.statements.stream())
+                .filter(Statement::fails)
+                .map(Statement::sql)
+                .toList();
     }
 
     /** Returns the tables whose rows differ from those of the closest serial order. */

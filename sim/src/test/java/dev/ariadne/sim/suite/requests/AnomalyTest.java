@@ -40,6 +40,26 @@ class AnomalyTest {
                 .isFalse();
     }
 
+    private static Anomaly failureAt(String endpoint, String sql) {
+        Anomaly partial = anomaly(Subject.fault(endpoint), "token");
+        Anomaly.Statement failed =
+                new Anomaly.Statement(0, sql, /* writes= */ true, /* commits= */ false, /* fails= */ true, List.of());
+        return new Anomaly(
+                partial.subject(),
+                partial.mismatch(),
+                List.of(new Anomaly.Participant(endpoint, "returns 500", List.of(failed))));
+    }
+
+    @Test
+    void partial_writes_are_different_bugs_if_different_statements_fail() {
+        Anomaly login = failureAt("POST /login", "insert into token");
+
+        assertThat(login.hasCauseOf(failureAt("POST /renewal", "insert into token")))
+                .isTrue();
+        assertThat(login.hasCauseOf(failureAt("POST /logout", "delete from token")))
+                .isFalse();
+    }
+
     /** Users keep these IDs in their repositories. */
     @Test
     void id_depends_only_on_the_endpoints_and_the_evidence() {
