@@ -128,6 +128,19 @@ final class Examples {
         }
     }
 
+    @ContextConfiguration(classes = Library.class)
+    static class Misleading extends Base {
+        @Test
+        void togglesFee() throws Exception {
+            send(post("/fee"));
+        }
+
+        @Test
+        void lends() throws Exception {
+            send(post("/loans"));
+        }
+    }
+
     static class InMemory extends Base {
         @Test
         void takesTicket() throws Exception {

@@ -228,6 +228,17 @@ class RequestsModeTest {
         assertThat(summary()).contains("Checked\n  POST /signatures");
     }
 
+    @Test
+    void toggle_is_a_question_and_a_finding_omits_the_rows_of_an_unrelated_job() throws IOException {
+        assertThat(run(Examples.Misleading.class)).isEmpty();
+
+        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
+                .containsExactlyInAnyOrder(
+                        "Doubtful data: a race of two requests POST /fee leaves wrong values in fee.",
+                        "Wrong data: a race of two requests POST /loans leaves wrong values in course.");
+        assertThat(summary()).contains("A repetition undoes this request");
+    }
+
     private static void createWitness(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {

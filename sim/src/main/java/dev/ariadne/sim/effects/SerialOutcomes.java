@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -30,7 +31,17 @@ public final class SerialOutcomes {
     /** The name of the order that leaves the rows unchanged. */
     public static final String NO_REQUEST = "no request";
 
+    /** The name of the order with only the first request. */
+    public static final String A_ALONE = "A alone";
+
+    /** The name of the order that sends one request three times. No experiment may equal it, but its samples identify a toggle. */
+    public static final String A_THREE_TIMES = "A three times";
+
     private static final int DIFFERENCES_SHOWN = 12;
+
+    private static final String TOGGLE =
+            "A repetition undoes this request, and the race has the effect of a single request. This is harmless if a double click may count once."
+                    + " If the request should not be a toggle, the expected rows show a bug.";
 
     private final List<Table> start;
     private final Schema schema;
@@ -96,7 +107,9 @@ public final class SerialOutcomes {
     public Optional<Mismatch> compare(List<Table> end, List<String> permitted, List<String> statements) {
         return SimThread.simulate(() -> {
             Set<String> unstable = findUnstableTables();
-            Counts actual = changesOf(end).map(masks()::apply).filter(row -> !unstable.contains(row.table()));
+            UnaryOperator<Counts> compared =
+                    changes -> changes.map(masks()::apply).filter(row -> !unstable.contains(row.table()));
+            Counts actual = compared.apply(changesOf(end));
             if (actual.isEmpty() && permitted.contains(NO_REQUEST)) {
                 return Optional.empty();
             }
@@ -104,14 +117,20 @@ public final class SerialOutcomes {
             // start.
             Candidate closest = permitted.stream()
                     .flatMap(order -> samples.getOrDefault(order, List.of()).stream()
-                            .map(sample -> sample.map(masks()::apply).filter(row -> !unstable.contains(row.table())))
+                            .map(compared)
                             .map(expected -> new Candidate(order, diff(expected, actual))))
                     .min(Comparator.comparingInt(candidate -> candidate.diff.distance()))
                     .orElseThrow();
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
-            return Optional.of(mismatchOf(closest, doubtAbout(closest.diff, end, statements)));
+            // Two racing toggles, such as two likes of a review in Iced Latte, count as one. A lost addition also equals
+            // one request, but a third addition does not restore that result.
+            boolean isToggle = Stream.of(A_ALONE, A_THREE_TIMES)
+                    .allMatch(order -> samples.getOrDefault(order, List.of()).stream()
+                            .anyMatch(sample -> compared.apply(sample).minus(actual).isEmpty()));
+            return Optional.of(mismatchOf(
+                    closest, isToggle ? Optional.of(TOGGLE) : doubtAbout(closest.diff, end, statements)));
         });
     }
 

@@ -36,6 +36,7 @@ final class Bench {
     final Service service;
     final Snapshot start;
     private final RequestRun run;
+    private long backgroundWritesAtReset;
 
     Bench(RequestRun run, Service service, Snapshot start) {
         this.run = run;
@@ -87,10 +88,16 @@ final class Bench {
         Thread.sleep(time.toMillis());
     }
 
+    /** Returns whether a thread has written outside a request during the latest experiment. */
+    boolean hadBackgroundWrites() {
+        return TracedConnection.backgroundWrites() > backgroundWritesAtReset;
+    }
+
     private void reset() throws SQLException {
         run.beginExperiment();
         start.restore();
         service.clearCaches();
+        backgroundWritesAtReset = TracedConnection.backgroundWrites();
     }
 
     private static Execution start(Request request, Intervention intervention, Care care) {

@@ -40,7 +40,7 @@ final class Explorer {
     /** This time passes between two samples of an order, so that a time with whole seconds differs too. */
     private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(1_100);
 
-    private static final String A = "A alone";
+    private static final String A = SerialOutcomes.A_ALONE;
     private static final String B = "B alone";
     private static final String A_THEN_B = "A, then B";
     private static final String B_THEN_A = "B, then A";
@@ -248,8 +248,16 @@ final class Explorer {
                             order.getKey(),
                             bench.serial(order.getValue(), Care.CAREFUL).tables());
                 }
+                if (a.equals(b)) {
+                    samplesOf(List.of(a, a, a))
+                            .forEach(sample -> outcomes.learn(SerialOutcomes.A_THREE_TIMES, sample.tables()));
+                }
             }
             Result careful = experiment.perform(Care.CAREFUL);
+            if (bench.hadBackgroundWrites()) {
+                // A scheduled job may have run by chance, as one did in GridSuite. The next experiment then lacks its rows.
+                careful = experiment.perform(Care.CAREFUL);
+            }
             Mismatch mismatch = newMismatchOf(careful).orElse(null);
             if (mismatch != null) {
                 hasQuestion |= mismatch.isQuestion();
