@@ -141,6 +141,19 @@ final class Examples {
         }
     }
 
+    @ContextConfiguration(classes = Library.class)
+    static class Varying extends Base {
+        @Test
+        void visits() throws Exception {
+            send(post("/visits"));
+        }
+
+        @Test
+        void addsCourses() throws Exception {
+            send(post("/catalogue"));
+        }
+    }
+
     static class InMemory extends Base {
         @Test
         void takesTicket() throws Exception {

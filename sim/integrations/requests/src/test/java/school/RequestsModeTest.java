@@ -239,6 +239,16 @@ class RequestsModeTest {
         assertThat(summary()).contains("A repetition undoes this request");
     }
 
+    @Test
+    void other_order_of_new_keys_is_a_question_and_a_history_in_memory_is_not_compared() throws IOException {
+        assertThat(run(Examples.Varying.class)).isEmpty();
+
+        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data: a race.*")))
+                .containsExactly(
+                        "Doubtful data: a race of two requests POST /catalogue leaves wrong values in course.");
+        assertThat(summary()).contains("Only the keys of new rows differ", "POST /visits (1 of 1 call");
+    }
+
     private static void createWitness(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {

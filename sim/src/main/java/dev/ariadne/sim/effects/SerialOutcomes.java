@@ -39,10 +39,6 @@ public final class SerialOutcomes {
 
     private static final int DIFFERENCES_SHOWN = 12;
 
-    private static final String TOGGLE =
-            "A repetition undoes this request, and the race has the effect of a single request. This is harmless if a double click may count once."
-                    + " If the request should not be a toggle, the expected rows show a bug.";
-
     private final List<Table> start;
     private final Schema schema;
 
@@ -116,7 +112,7 @@ public final class SerialOutcomes {
             // A partial write is easier to understand as the rows that it lacks, so the report never compares with the
             // start.
             Candidate closest = permitted.stream()
-                    .flatMap(order -> samples.getOrDefault(order, List.of()).stream()
+                    .flatMap(order -> samplesOf(order)
                             .map(compared)
                             .map(expected -> new Candidate(order, diff(expected, actual))))
                     .min(Comparator.comparingInt(candidate -> candidate.diff.distance()))
@@ -124,14 +120,52 @@ public final class SerialOutcomes {
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
-            // Two racing toggles, such as two likes of a review in Iced Latte, count as one. A lost addition also equals
-            // one request, but a third addition does not restore that result.
-            boolean isToggle = Stream.of(A_ALONE, A_THREE_TIMES)
-                    .allMatch(order -> samples.getOrDefault(order, List.of()).stream()
-                            .anyMatch(sample -> compared.apply(sample).minus(actual).isEmpty()));
-            return Optional.of(mismatchOf(
-                    closest, isToggle ? Optional.of(TOGGLE) : doubtAbout(closest.diff, end, statements)));
+            Optional<String> doubt =
+                    doubtAboutOrder(actual, permitted, compared).or(() -> doubtAbout(closest.diff, end, statements));
+            return Optional.of(mismatchOf(closest, doubt));
         });
+    }
+
+    private Stream<Counts> samplesOf(String order) {
+        return samples.getOrDefault(order, List.of()).stream();
+    }
+
+    /** Says why the rows may be right although they equal no permitted order, if there is a reason. */
+    private Optional<String> doubtAboutOrder(Counts actual, List<String> permitted, UnaryOperator<Counts> compared) {
+        // Two racing toggles, such as two likes in Iced Latte, count as one. A lost addition also equals a single
+        // request, but a third addition does not restore that result.
+        if (Stream.of(A_ALONE, A_THREE_TIMES)
+                .allMatch(order -> samplesOf(order)
+                        .anyMatch(sample -> compared.apply(sample).minus(actual).isEmpty()))) {
+            return Optional.of(
+                    "A repetition undoes this request, and the race has the effect of a single request."
+                            + " This is harmless if a double click may count once. If the request should not be a toggle, the expected rows show a bug.");
+        }
+        // Klaw derives its keys from the restored rows, so they do not vary between equal runs as other generated keys
+        // do.
+        if (permitted.stream()
+                .flatMap(this::samplesOf)
+                .anyMatch(sample -> compared.apply(sample)
+                        .minus(actual)
+                        .map(this::withoutNewKey)
+                        .isEmpty())) {
+            return Optional.of(
+                    "Only the keys of new rows differ from a serial order. This is harmless if those numbers may have gaps and any order.");
+        }
+        return Optional.empty();
+    }
+
+    /** Omits the numbers in a primary key that did not exist at the start, unless they refer to another row. */
+    private Row withoutNewKey(Row row) {
+        Table old = start.stream()
+                .filter(table -> table.name().equals(row.table()))
+                .findFirst()
+                .orElseThrow();
+        return row.withCells(column -> !old.key().contains(column)
+                || !StoredRow.IS_NUMBER.test(row.wholeValueOf(column))
+                || old.foreignKeys.stream().anyMatch(key -> key.columns().contains(column))
+                || old.rows().stream()
+                        .anyMatch(other -> row.wholeValueOf(column).equals(other.get(column))));
     }
 
     private Masks masks() {

@@ -164,7 +164,6 @@ final class Explorer {
         private final Request a;
         private final Request b;
         private final Map<String, List<Request>> orders = new LinkedHashMap<>();
-        private boolean hasCarefulSamples;
         private boolean hasQuestion;
         private boolean hasWrongData;
 
@@ -241,22 +240,14 @@ final class Explorer {
         /** Slow background work, or a value that has not varied by chance, can cause a difference in a quick experiment. */
         private void confirm(Subject subject, Experiment experiment)
                 throws SQLException, InterruptedException, NotCheckableException {
-            if (!hasCarefulSamples) {
-                hasCarefulSamples = true;
-                for (Map.Entry<String, List<Request>> order : orders.entrySet()) {
-                    outcomes.learn(
-                            order.getKey(),
-                            bench.serial(order.getValue(), Care.CAREFUL).tables());
-                }
-                if (a.equals(b)) {
-                    samplesOf(List.of(a, a, a))
-                            .forEach(sample -> outcomes.learn(SerialOutcomes.A_THREE_TIMES, sample.tables()));
-                }
-            }
             Result careful = experiment.perform(Care.CAREFUL);
             if (bench.hadBackgroundWrites()) {
-                // A scheduled job may have run by chance, as one did in GridSuite. The next experiment then lacks its rows.
+                // A scheduled job may have run by chance, as one did in GridSuite. The next experiment then lacks its
+                // rows.
                 careful = experiment.perform(Care.CAREFUL);
+            }
+            if (newMismatchOf(careful).isPresent()) {
+                learnMore();
             }
             Mismatch mismatch = newMismatchOf(careful).orElse(null);
             if (mismatch != null) {
@@ -268,6 +259,22 @@ final class Explorer {
                     participants.add(new Anomaly.Participant(sent.text(), each.result(), List.copyOf(each.statements)));
                 }
                 run.confirm(id, new Anomaly(subject, mismatch, participants));
+            }
+        }
+
+        /**
+         * These samples follow the experiment, and the first ones precede it. They therefore differ in the values that change with each replay, such
+         * as a history that Klaw keeps in memory.
+         */
+        private void learnMore() throws SQLException, InterruptedException, NotCheckableException {
+            for (Map.Entry<String, List<Request>> order : orders.entrySet()) {
+                outcomes.learn(
+                        order.getKey(),
+                        bench.serial(order.getValue(), Care.CAREFUL).tables());
+            }
+            if (a.equals(b)) {
+                samplesOf(List.of(a, a, a))
+                        .forEach(sample -> outcomes.learn(SerialOutcomes.A_THREE_TIMES, sample.tables()));
             }
         }
 

@@ -79,6 +79,12 @@ final class Snapshot {
             }
             named.add(cells);
         }
-        return Table.of(rows.table().name(), named).withForeignKeys(rows.table().foreignKeys());
+        Table table = Table.of(rows.table().name(), named)
+                .withForeignKeys(rows.table().foreignKeys());
+        List<String> key =
+                rows.table().key().stream().map(TableSchema.Column::name).toList();
+        return key.isEmpty()
+                ? table
+                : table.withKey(key.get(0), key.stream().skip(1).toArray(String[]::new));
     }
 }
