@@ -154,6 +154,51 @@ final class Examples {
         }
     }
 
+    @ContextConfiguration(classes = Registry.class)
+    static class Excusable extends Base {
+        @Test
+        void addsUser() throws Exception {
+            jdbc.execute("create sequence if not exists ids; drop table if exists user_role;"
+ + " create table user_role (user_id int, role_id int, primary key (user_id, role_id))");
+            send(post("/users"));
+        }
+
+        @Test
+        void submits() throws Exception {
+            send(post("/form"));
+        }
+
+        @Test
+        void waives() throws Exception {
+            jdbc.execute("drop table if exists audit_log; create table audit_log (n int)");
+            send(post("/waiver"));
+        }
+    }
+
+    @ContextConfiguration(classes = Registry.class)
+    static class Enrolment extends Base {
+        @Test
+        void enrols() throws Exception {
+            send(post("/enrolment"));
+        }
+    }
+
+    @ContextConfiguration(classes = Registry.class)
+    static class Promotion extends Base {
+        @Test
+        void promotes() throws Exception {
+            send(post("/promotion"));
+        }
+    }
+
+    @ContextConfiguration(classes = Registry.class)
+    static class Invoice extends Base {
+        @Test
+        void invoices() throws Exception {
+            send(post("/invoice"));
+        }
+    }
+
     static class InMemory extends Base {
         @Test
         void takesTicket() throws Exception {

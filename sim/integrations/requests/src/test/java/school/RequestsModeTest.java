@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -32,7 +34,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class RequestsModeTest {
     @AfterEach
     void clearProperties() {
-        List.of("school.url", "school.locks", "school.unstable", "sim.top", "sim.build")
+        List.of("school.url", "school.locks", "school.unstable", "school.changed", "sim.top", "sim.build")
                 .forEach(System::clearProperty);
     }
 
@@ -96,8 +98,8 @@ class RequestsModeTest {
                 .isEqualTo("""
                           POST /courses/{id}/lessons (1 of 1 call)
                           POST /courses/{id}/notes (1 of 1 call)
-                          POST /opening (1 of 1 call)
-                          POST /payment (1 of 1 call)
+                          POST /opening (1 of 1 call), only against its own copy
+                          POST /payment (1 of 1 call), only against its own copy
                           POST /points/{course} (2 of 2 calls)
                           POST /seats (2 of 2 calls)
                         Not checked: Its test rolls back its transaction.
@@ -247,6 +249,38 @@ class RequestsModeTest {
                 .containsExactly(
                         "Doubtful data: a race of two requests POST /catalogue leaves wrong values in course.");
         assertThat(summary()).contains("Only the keys of new rows differ", "POST /visits (1 of 1 call");
+    }
+
+    @Test
+    void rejection_in_a_body_and_gap_in_a_log_are_questions_but_a_duplicate_in_a_key_is_wrong() throws IOException {
+        assertThat(run(Examples.Excusable.class)).isEmpty();
+
+        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
+                .containsExactlyInAnyOrder(
+                        "Wrong data: a race of two requests POST /users leaves wrong values in user_role.",
+                        "Doubtful data: a race of two requests POST /form leaves wrong values in course.",
+                        "Doubtful data: a failure between the commits of POST /waiver leaves too few rows in audit_log.");
+    }
+
+    @Test
+    void finding_at_an_earlier_statement_does_not_hide_another_one() {
+        String report = run(Examples.Enrolment.class, "sim.strict=true").get(0);
+        System.setProperty("school.changed", "true");
+
+        assertThat(run(Examples.Enrolment.class, optionsOf("Verify", report)))
+                .singleElement()
+                .asString()
+                .startsWith("The fix is not verified, because the same finding occurs.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Promotion, The rows of course cannot be compared", "Invoice, Another thread writes"})
+    void change_that_only_hides_a_bug_is_not_verified(String example, String reason) throws ClassNotFoundException {
+        Class<?> tests = Class.forName("school.Examples$" + example);
+        String report = run(tests, "sim.strict=true").get(0);
+        System.setProperty("school.changed", "true");
+
+        assertThat(run(tests, optionsOf("Verify", report))).singleElement().asString().contains(reason);
     }
 
     private static void createWitness(String url) throws SQLException {

@@ -150,15 +150,14 @@ final class OperationRecords {
                 doubt == null ? null : new StrictEvents(events(records, responses, outcomes), doubt, lacksSuccess));
     }
 
-    /** Returns whether no read or no update counts as successful, although a read has returned a written value. */
+    /** Returns whether reads have returned written values, but none of those reads or no update counts as successful. */
     private static boolean lacksSuccess(List<RecordedResponse> responses, List<Outcome> outcomes) {
         boolean hasRead = false;
         boolean hasUpdate = false;
         for (int i = 0; i < responses.size(); i++) {
             if (outcomes.get(i) == Outcome.OK) {
-                boolean isRead = READS.contains(responses.get(i).function());
-                hasRead |= isRead || responses.get(i).isCas();
-                hasUpdate |= !isRead;
+                hasRead |= responses.get(i).returnsWrittenValue();
+                hasUpdate |= !READS.contains(responses.get(i).function());
             }
         }
         return !(hasRead && hasUpdate) && responses.stream().anyMatch(RecordedResponse::returnsWrittenValue);

@@ -1,9 +1,11 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
+import com.google.common.collect.SetMultimap;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.thread.SimThread;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,9 +37,6 @@ public final class SerialOutcomes {
     /** The name of the order with only the first request. */
     public static final String A_ALONE = "A alone";
 
-    /** The name of the order that sends one request three times. No experiment may equal it, but its samples identify a toggle. */
-    public static final String A_THREE_TIMES = "A three times";
-
     private static final int DIFFERENCES_SHOWN = 12;
 
     private final List<Table> start;
@@ -44,6 +44,9 @@ public final class SerialOutcomes {
 
     /** The changes of each sample of each order. A changed row counts negatively with its old values, and positively with its new ones. */
     private final Map<String, List<Counts>> samples = new LinkedHashMap<>();
+
+    /** The changes of one request that is sent three times. They must not hide a column, because no experiment is compared with them. */
+    private final List<Counts> repetitions = new ArrayList<>();
 
     /** The most rows that violate a declared foreign key after any serial order. They are counted only on H2. */
     private long mostSerialOrphans;
@@ -66,6 +69,19 @@ public final class SerialOutcomes {
         }
     }
 
+    /**
+     * The facts about an experiment that can turn wrong data into a question.
+     *
+     * @param statements the SQL of the first request, which suggests the purpose of a table and the columns of a missing constraint
+     * @param ordersIfRejected the orders that are permitted if a request with an unusual response was rejected, despite its status
+     * @param hasIgnoredFailure whether the service has acknowledged a request although one of its statements failed
+     */
+    public record Circumstances(List<String> statements, List<String> ordersIfRejected, boolean hasIgnoredFailure) {
+        public Circumstances(List<String> statements) {
+            this(statements, List.of(), false);
+        }
+    }
+
     private record Candidate(String order, RowDiff diff) {}
 
     /** @param start every later list must have the same tables in the same order */
@@ -85,6 +101,13 @@ public final class SerialOutcomes {
         });
     }
 
+    /** Adds the rows that the first request has left when it was sent three times. They identify a toggle. */
+    public void learnRepetition(List<Table> end) {
+        SimThread.simulate(() -> {
+            repetitions.add(changesOf(end));
+        });
+    }
+
     /** Returns the tables whose compared values differ from the start. */
     public Set<String> changedTables(List<Table> end) {
         return SimThread.simulate(() -> changesOf(end).map(masks()::apply).tables());
@@ -95,12 +118,8 @@ public final class SerialOutcomes {
         return SimThread.simulate(this::findUnstableTables);
     }
 
-    /**
-     * Returns the difference from the closest of the permitted orders, or nothing if the rows are right.
-     *
-     * @param statements the SQL of the first request, which suggests the purpose of a table and the columns of a missing constraint
-     */
-    public Optional<Mismatch> compare(List<Table> end, List<String> permitted, List<String> statements) {
+    /** Returns the difference from the closest of the permitted orders, or nothing if the rows are right. */
+    public Optional<Mismatch> compare(List<Table> end, List<String> permitted, Circumstances circumstances) {
         return SimThread.simulate(() -> {
             Set<String> unstable = findUnstableTables();
             UnaryOperator<Counts> compared =
@@ -120,8 +139,8 @@ public final class SerialOutcomes {
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
-            Optional<String> doubt =
-                    doubtAboutOrder(actual, permitted, compared).or(() -> doubtAbout(closest.diff, end, statements));
+            Optional<String> doubt = doubtAboutOrder(actual, permitted, circumstances.ordersIfRejected, compared)
+                    .or(() -> doubtAbout(closest.diff, end, circumstances));
             return Optional.of(mismatchOf(closest, doubt));
         });
     }
@@ -131,12 +150,16 @@ public final class SerialOutcomes {
     }
 
     /** Says why the rows may be right although they equal no permitted order, if there is a reason. */
-    private Optional<String> doubtAboutOrder(Counts actual, List<String> permitted, UnaryOperator<Counts> compared) {
+    private Optional<String> doubtAboutOrder(
+            Counts actual, List<String> permitted, List<String> ordersIfRejected, UnaryOperator<Counts> compared) {
+        Predicate<Counts> isActual = sample -> compared.apply(sample).minus(actual).isEmpty();
+        if (ordersIfRejected.stream().flatMap(this::samplesOf).anyMatch(isActual)) {
+            return Optional.of("One request had no effect, and its response differs from all its serial responses."
+                    + " This is harmless if that response reports an error despite its status. Otherwise, a write is lost.");
+        }
         // Two racing toggles, such as two likes in Iced Latte, count as one. A lost addition also equals a single
         // request, but a third addition does not restore that result.
-        if (Stream.of(A_ALONE, A_THREE_TIMES)
-                .allMatch(order -> samplesOf(order)
-                        .anyMatch(sample -> compared.apply(sample).minus(actual).isEmpty()))) {
+        if (samplesOf(A_ALONE).anyMatch(isActual) && repetitions.stream().anyMatch(isActual)) {
             return Optional.of(
                     "A repetition undoes this request, and the race has the effect of a single request."
                             + " This is harmless if a double click may count once. If the request should not be a toggle, the expected rows show a bug.");
@@ -145,14 +168,25 @@ public final class SerialOutcomes {
         // do.
         if (permitted.stream()
                 .flatMap(this::samplesOf)
-                .anyMatch(sample -> compared.apply(sample)
-                        .minus(actual)
-                        .map(this::withoutNewKey)
-                        .isEmpty())) {
+                .anyMatch(sample -> isRenumbering(compared.apply(sample), actual))) {
             return Optional.of(
                     "Only the keys of new rows differ from a serial order. This is harmless if those numbers may have gaps and any order.");
         }
         return Optional.empty();
+    }
+
+    /** Returns whether rows differ only in new keys. Each column must keep its number of distinct values, or else a key has become a duplicate. */
+    private boolean isRenumbering(Counts expected, Counts actual) {
+        return expected.minus(actual).map(this::withoutNewKey).isEmpty()
+                && countValues(expected).equals(countValues(actual));
+    }
+
+    /** Counts the distinct values of each column in the new and the changed rows. */
+    private static Multiset<String> countValues(Counts changes) {
+        SetMultimap<String, String> values = LinkedHashMultimap.create();
+        changes.positive().rows().forEach(row -> row.cells()
+                .forEach((column, value) -> values.put(row.table() + "." + column, value)));
+        return values.keys();
     }
 
     /** Omits the numbers in a primary key that did not exist at the start, unless they refer to another row. */
@@ -234,8 +268,14 @@ public final class SerialOutcomes {
     }
 
     /** Says when a difference is harmless and when it is a bug. Returns nothing if it is certainly a bug. */
-    private Optional<String> doubtAbout(RowDiff diff, List<Table> end, List<String> statements) {
-        if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
+    private Optional<String> doubtAbout(RowDiff diff, List<Table> end, Circumstances circumstances) {
+        List<String> statements = circumstances.statements;
+        if (circumstances.hasIgnoredFailure
+                && diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED).isEmpty()
+                && diff.tables(RowDiff.Kind.MISSING).stream().allMatch(table -> isLog(table, statements))) {
+            return Optional.of("The service has ignored the failure."
+                    + " This is harmless if the log may have gaps. It is a bug if each change needs its row.");
+        } else if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
             return Optional.empty();
         }
         Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);

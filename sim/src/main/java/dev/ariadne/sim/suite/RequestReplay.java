@@ -127,10 +127,18 @@ final class RequestReplay {
             return Optional.of("The rows of " + String.join(", ", uncompared)
                     + " cannot be compared, because they differ between equal serial runs.");
         }
-        // A request with a single commit has no place for the failure any more.
-        boolean isCovered = isOfPlan(Subject.fault(call.endpoint()))
-                || conclusion.tried().stream().anyMatch(this::isOfPlan);
-        return isCovered
+        boolean isTried = conclusion.tried().stream().anyMatch(this::isOfPlan);
+        if (isOfPlan(Subject.fault(call.endpoint()))) {
+            // A request with a single commit has no place for the failure any more.
+            return isTried || !conclusion.writesInBackground()
+                    ? Optional.empty()
+                    : Optional.of("Another thread writes after the request's commit, and that write cannot be failed.");
+        }
+        // A race with another call of the endpoint has the same subject as a race with the request's copy.
+        boolean lacksOtherCall = isOfPlan(Subject.race(call.endpoint(), call.endpoint()))
+                && plan.knob(Knob.SAVED_SCOPE).equals(Selection.Scope.PARTNERS.name())
+                && !conclusion.partners().contains(call.endpoint());
+        return isTried && !lacksOtherCall
                 ? Optional.empty()
                 : Optional.of("The other request of " + plan.knob(Knob.SAVED_EXPERIMENT) + " no longer succeeds.");
     }

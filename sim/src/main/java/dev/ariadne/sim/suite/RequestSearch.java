@@ -128,7 +128,7 @@ final class RequestSearch {
             conclusions.addAll(run.requests().concluded());
             for (Conclusion each : run.requests().concluded()) {
                 pending.remove(each.call());
-                if (each.isChecked() && scope != Scope.OWN) {
+                if (!each.partners().isEmpty()) {
                     racedWithPartners.add(each.call().endpoint());
                 }
             }

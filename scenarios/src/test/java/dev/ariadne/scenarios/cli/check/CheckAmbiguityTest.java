@@ -73,6 +73,7 @@ class CheckAmbiguityTest extends CheckFixture {
                 {"op":"write","value":1,"call":1,"return":2,"status":"%1$s"}
                 {"op":"write","value":2,"call":3,"return":4,"status":"%1$s"}
                 {"op":"read","value":1,"call":5,"return":6,"status":"%2$s"}
+                {"op":"read","call":0,"return":1,"status":"not_found"}
                 """.formatted(ofWrites, ofRead);
         assertThat(check(history, "--model " + model)).isEqualTo(2);
         assertThat(out.toString()).isEmpty();

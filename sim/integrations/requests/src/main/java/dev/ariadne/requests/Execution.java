@@ -53,6 +53,7 @@ final class Execution {
     private final CountDownLatch released = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile int status = SERVER_ERROR;
+    private volatile String content = "";
     private volatile String exception = "";
     private volatile boolean hasIntervened;
 
@@ -77,11 +78,15 @@ final class Execution {
 
     /** Sends a request on a new thread. */
     Execution start(Request request) {
-        Callable<Integer> sender = request.sender();
+        Callable<Request.Response> sender = request.sender();
         Thread thread = new Thread(
                 () -> {
                     try {
-                        perform(sender);
+                        perform(() -> {
+                            Request.Response response = sender.call();
+                            content = response.content();
+                            return response.status();
+                        });
                     } catch (Exception | AssertionError e) { // the stub of a test's mock may make an assertion
                         exception = rootOf(e).toString();
                     } finally {
@@ -144,6 +149,10 @@ final class Execution {
 
     boolean isAcknowledged() {
         return status < FIRST_ERROR_STATUS;
+    }
+
+    String content() {
+        return content;
     }
 
     boolean hasIntervened() {

@@ -3,7 +3,8 @@ package dev.ariadne.requests;
 import dev.ariadne.requests.Bench.Care;
 import dev.ariadne.requests.Bench.Result;
 import dev.ariadne.sim.effects.SerialOutcomes;
-import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
+import dev.ariadne.sim.effects.SerialOutcomes.Circumstances;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import dev.ariadne.sim.suite.requests.CallId;
@@ -51,6 +52,7 @@ final class Explorer {
     private final Bench bench;
     private final Map<List<Request>, List<Result>> samples = new HashMap<>();
     private final List<Subject> tried = new ArrayList<>();
+    private final List<String> partners = new ArrayList<>();
     private final Set<String> unstableTables = new TreeSet<>();
 
     private interface Experiment {
@@ -92,7 +94,9 @@ final class Explorer {
         if (copies.outcomes.changedTables(control.tables()).isEmpty()) {
             throw new NotCheckableException("After several replays, it no longer changes any row.");
         }
-        return new Conclusion(id, "", tried, List.copyOf(unstableTables));
+        boolean writesInBackground = bench.hadBackgroundWrites();
+        copies.requireEffect(); // further samples may have shown that none of the request's tables can be compared
+        return new Conclusion(id, "", tried, List.copyOf(unstableTables), partners, writesInBackground);
     }
 
     private static void requireSuccess(Result result, String opening) throws NotCheckableException {
@@ -112,7 +116,11 @@ final class Explorer {
             }
             if (!endpoints.contains(other.endpoint()) && texts.add(other.text()) && hasEffect(other)) {
                 endpoints.add(other.endpoint());
+                int before = tried.size();
                 new Pair(request, other).race();
+                if (tried.size() > before) {
+                    partners.add(other.endpoint());
+                }
             }
         }
     }
@@ -164,8 +172,9 @@ final class Explorer {
         private final Request a;
         private final Request b;
         private final Map<String, List<Request>> orders = new LinkedHashMap<>();
-        private boolean hasQuestion;
-        private boolean hasWrongData;
+
+        /** The anomalies that need no further confirmation. The experiments continue after one, because a user may accept it. */
+        private final Set<FindingId> confirmed = new HashSet<>();
 
         Pair(Request a, Request b) throws SQLException, InterruptedException, NotCheckableException {
             this.a = a;
@@ -224,14 +233,11 @@ final class Explorer {
 
         private void check(Subject subject, Experiment experiment)
                 throws SQLException, InterruptedException, NotCheckableException {
-            if (hasWrongData) {
-                return;
-            }
             Result quick = experiment.perform(Care.QUICK);
             if (quick.executions().stream().anyMatch(Execution::hasIntervened)) {
                 tried.add(subject);
             }
-            if (newMismatchOf(quick).isPresent()) {
+            if (newAnomalyOf(subject, quick).isPresent()) {
                 confirm(subject, experiment);
             }
             unstableTables.addAll(outcomes.unstableTables());
@@ -246,19 +252,16 @@ final class Explorer {
                 // rows.
                 careful = experiment.perform(Care.CAREFUL);
             }
-            if (newMismatchOf(careful).isPresent()) {
-                learnMore();
+            Anomaly suspected = newAnomalyOf(subject, careful).orElse(null);
+            if (suspected == null) {
+                return;
             }
-            Mismatch mismatch = newMismatchOf(careful).orElse(null);
-            if (mismatch != null) {
-                hasQuestion |= mismatch.isQuestion();
-                hasWrongData |= !mismatch.isQuestion();
-                List<Anomaly.Participant> participants = new ArrayList<>();
-                for (Execution each : careful.executions()) {
-                    Request sent = participants.isEmpty() ? a : b;
-                    participants.add(new Anomaly.Participant(sent.text(), each.result(), List.copyOf(each.statements)));
-                }
-                run.confirm(id, new Anomaly(subject, mismatch, participants));
+            learnMore();
+            Anomaly anomaly = anomalyOf(subject, careful).orElse(null);
+            if (anomaly == null) { // the new samples hide the difference, which may still be a bug
+                unstableTables.addAll(suspected.tables());
+            } else if (confirmed.add(anomaly.id())) {
+                run.confirm(id, anomaly);
             }
         }
 
@@ -274,21 +277,51 @@ final class Explorer {
             }
             if (a.equals(b)) {
                 samplesOf(List.of(a, a, a))
-                        .forEach(sample -> outcomes.learn(SerialOutcomes.A_THREE_TIMES, sample.tables()));
+                        .forEach(sample -> outcomes.learnRepetition(sample.tables()));
             }
         }
 
-        private Optional<Mismatch> newMismatchOf(Result result) {
-            List<String> statements =
-                    result.first().statements.stream().map(Statement::sql).toList();
-            return outcomes.compare(result.tables(), permittedOrders(result.executions()), statements)
-                    .filter(mismatch -> !(hasQuestion && mismatch.isQuestion()));
+        private Optional<Anomaly> newAnomalyOf(Subject subject, Result result) {
+            return anomalyOf(subject, result).filter(anomaly -> !confirmed.contains(anomaly.id()));
+        }
+
+        private Optional<Anomaly> anomalyOf(Subject subject, Result result) {
+            List<Execution> executions = result.executions();
+            boolean needsA = executions.get(0).isAcknowledged();
+            boolean needsB = executions.size() > 1 && executions.get(1).isAcknowledged();
+            boolean isRace = subject.kind() == Subject.Kind.RACE;
+            Circumstances circumstances = new Circumstances(
+                    result.first().statements.stream().map(Statement::sql).toList(),
+                    isRace
+                            ? permittedOrders(
+                                    needsA && !isUnusual(a, executions.get(0)),
+                                    needsB && !isUnusual(b, executions.get(1)))
+                            : List.of(),
+                    !isRace && needsA);
+            List<Anomaly.Participant> participants = new ArrayList<>();
+            for (Execution each : executions) {
+                Request sent = participants.isEmpty() ? a : b;
+                participants.add(new Anomaly.Participant(sent.text(), each.result(), List.copyOf(each.statements)));
+            }
+            return outcomes.compare(result.tables(), permittedOrders(needsA, needsB), circumstances)
+                    .map(mismatch -> new Anomaly(subject, mismatch, participants));
+        }
+
+        /** Returns whether a request has one response in all serial orders, and another one in this execution. */
+        private boolean isUnusual(Request sent, Execution execution) {
+            Set<String> usual = new HashSet<>();
+            for (List<Request> order : orders.values()) {
+                for (Result sample : samples.getOrDefault(order, List.of())) {
+                    IntStream.range(0, order.size())
+                            .filter(index -> order.get(index).equals(sent))
+                            .forEach(index -> usual.add(sample.executions().get(index).content()));
+                }
+            }
+            return usual.size() == 1 && !usual.contains(execution.content());
         }
 
         /** A serial order must contain each acknowledged request, and may contain or omit a failed one. */
-        private List<String> permittedOrders(List<Execution> executions) {
-            boolean needsA = executions.get(0).isAcknowledged();
-            boolean needsB = executions.size() > 1 && executions.get(1).isAcknowledged();
+        private List<String> permittedOrders(boolean needsA, boolean needsB) {
             List<String> permitted = new ArrayList<>();
             if (!needsB) {
                 permitted.add(A);

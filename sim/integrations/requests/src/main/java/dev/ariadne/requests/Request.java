@@ -11,8 +11,11 @@ public interface Request {
     /** Returns the method, the path, the query and the body. Two requests with the same text count as copies. */
     String text();
 
-    /** Returns a task that sends the request on a new thread, and returns the status of the response. */
-    Callable<Integer> sender();
+    /** Returns a task that sends the request on a new thread, and returns the response. */
+    Callable<Response> sender();
+
+    /** The response to a replay. Its content is the target of any redirect, followed by the body. */
+    record Response(int status, String content) {}
 
     /** Returns requests that may delete an entity that this request names, the most probable first. */
     List<Request> deletions();

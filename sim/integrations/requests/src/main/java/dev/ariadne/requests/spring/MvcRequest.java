@@ -111,15 +111,19 @@ final class MvcRequest implements Request {
     }
 
     @Override
-    public Callable<Integer> sender() {
+    public Callable<Response> sender() {
         DispatcherServlet dispatcher = endpoints.dispatcher();
         MockHttpServletRequest request = copyOf(template, header -> true);
         request.setContent(body());
-        return () -> login.perform(() -> {
+        return () -> {
             MockHttpServletResponse response = new MockHttpServletResponse();
-            dispatcher.service(request, response);
-            return response.getStatus();
-        });
+            int status = login.perform(() -> {
+                dispatcher.service(request, response);
+                return response.getStatus();
+            });
+            String body = new String(response.getContentAsByteArray(), StandardCharsets.ISO_8859_1);
+            return new Response(status, response.getRedirectedUrl() + " " + body);
+        };
     }
 
     @Override
