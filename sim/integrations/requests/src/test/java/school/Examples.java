@@ -159,7 +159,7 @@ final class Examples {
         @Test
         void addsUser() throws Exception {
             jdbc.execute("create sequence if not exists ids; drop table if exists user_role;"
- + " create table user_role (user_id int, role_id int, primary key (user_id, role_id))");
+                    + " create table user_role (user_id int, role_id int, primary key (user_id, role_id))");
             send(post("/users"));
         }
 

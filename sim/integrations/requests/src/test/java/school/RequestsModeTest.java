@@ -280,7 +280,10 @@ class RequestsModeTest {
         String report = run(tests, "sim.strict=true").get(0);
         System.setProperty("school.changed", "true");
 
-        assertThat(run(tests, optionsOf("Verify", report))).singleElement().asString().contains(reason);
+        assertThat(run(tests, optionsOf("Verify", report)))
+                .singleElement()
+                .asString()
+                .contains(reason);
     }
 
     private static void createWitness(String url) throws SQLException {

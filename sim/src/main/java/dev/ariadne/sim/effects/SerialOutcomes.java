@@ -152,10 +152,12 @@ public final class SerialOutcomes {
     /** Says why the rows may be right although they equal no permitted order, if there is a reason. */
     private Optional<String> doubtAboutOrder(
             Counts actual, List<String> permitted, List<String> ordersIfRejected, UnaryOperator<Counts> compared) {
-        Predicate<Counts> isActual = sample -> compared.apply(sample).minus(actual).isEmpty();
+        Predicate<Counts> isActual =
+                sample -> compared.apply(sample).minus(actual).isEmpty();
         if (ordersIfRejected.stream().flatMap(this::samplesOf).anyMatch(isActual)) {
-            return Optional.of("One request had no effect, and its response differs from all its serial responses."
-                    + " This is harmless if that response reports an error despite its status. Otherwise, a write is lost.");
+            return Optional.of(
+                    "One request had no effect, and its response differs from all its serial responses."
+                            + " This is harmless if that response reports an error despite its status. Otherwise, a write is lost.");
         }
         // Two racing toggles, such as two likes in Iced Latte, count as one. A lost addition also equals a single
         // request, but a third addition does not restore that result.
@@ -184,8 +186,9 @@ public final class SerialOutcomes {
     /** Counts the distinct values of each column in the new and the changed rows. */
     private static Multiset<String> countValues(Counts changes) {
         SetMultimap<String, String> values = LinkedHashMultimap.create();
-        changes.positive().rows().forEach(row -> row.cells()
-                .forEach((column, value) -> values.put(row.table() + "." + column, value)));
+        changes.positive()
+                .rows()
+                .forEach(row -> row.cells().forEach((column, value) -> values.put(row.table() + "." + column, value)));
         return values.keys();
     }
 

@@ -36,7 +36,10 @@ class SerialOutcomesTest {
         outcomes.learn("A", rows(table, true, 1));
         outcomes.learn("A", rows(table, true, 2));
         return outcomes.compare(
-                actual, List.of("A"), new SerialOutcomes.Circumstances(List.of("select b.colour from badge b where b.owner = ? and b.name = ?")));
+                actual,
+                List.of("A"),
+                new SerialOutcomes.Circumstances(
+                        List.of("select b.colour from badge b where b.owner = ? and b.name = ?")));
     }
 
     @Test
@@ -78,10 +81,16 @@ class SerialOutcomesTest {
         outcomes.learn("A", rows("action", true, 2));
         List<Table> twice = rows("action", true, 3, 4);
 
-        assertThat(outcomes.compare(twice, List.of("A"), new SerialOutcomes.Circumstances(List.of("update action_count set n = 1"))))
+        assertThat(outcomes.compare(
+                        twice,
+                        List.of("A"),
+                        new SerialOutcomes.Circumstances(List.of("update action_count set n = 1"))))
                 .get()
                 .matches(Mismatch::isQuestion);
-        assertThat(outcomes.compare(twice, List.of("A"), new SerialOutcomes.Circumstances(List.of("UPDATE app.\"action\" SET active = false"))))
+        assertThat(outcomes.compare(
+                        twice,
+                        List.of("A"),
+                        new SerialOutcomes.Circumstances(List.of("UPDATE app.\"action\" SET active = false"))))
                 .get()
                 .matches(found -> !found.isQuestion());
     }
@@ -111,7 +120,8 @@ class SerialOutcomesTest {
         outcomes.learn("A", rows("badge", true));
 
         assertThat(outcomes.unstableTables()).containsExactly("badge");
-        assertThat(outcomes.compare(rows("badge", true, 2, 3), List.of("A"), new SerialOutcomes.Circumstances(List.of())))
+        assertThat(outcomes.compare(
+                        rows("badge", true, 2, 3), List.of("A"), new SerialOutcomes.Circumstances(List.of())))
                 .isEmpty();
     }
 }

@@ -276,8 +276,7 @@ final class Explorer {
                         bench.serial(order.getValue(), Care.CAREFUL).tables());
             }
             if (a.equals(b)) {
-                samplesOf(List.of(a, a, a))
-                        .forEach(sample -> outcomes.learnRepetition(sample.tables()));
+                samplesOf(List.of(a, a, a)).forEach(sample -> outcomes.learnRepetition(sample.tables()));
             }
         }
 
@@ -314,7 +313,8 @@ final class Explorer {
                 for (Result sample : samples.getOrDefault(order, List.of())) {
                     IntStream.range(0, order.size())
                             .filter(index -> order.get(index).equals(sent))
-                            .forEach(index -> usual.add(sample.executions().get(index).content()));
+                            .forEach(index ->
+                                    usual.add(sample.executions().get(index).content()));
                 }
             }
             return usual.size() == 1 && !usual.contains(execution.content());

@@ -45,7 +45,8 @@ public final class MavenCommand {
             words.addAll(repeatedArguments(argumentsOfMaven()));
         }
         if (!module.isEmpty()) {
-            boolean racesRequests = execution != null && SimOption.ALL.value().orElse("").equals("requests");
+            boolean racesRequests =
+                    execution != null && SimOption.ALL.value().orElse("").equals("requests");
             String upstream = racesRequests && buildsOneModule(argumentsOfMaven()) ? "" : " -am";
             words.add("-pl " + BuildTool.quoted(module) + upstream + " -D" + (isFailsafe ? "failsafe" : "surefire")
                     + ".failIfNoSpecifiedTests=false");

@@ -11,7 +11,13 @@ import java.util.List;
  * @param partners the endpoints of the other requests with which the call has raced
  * @param writesInBackground whether another thread writes for the request, so that no experiment can fail that write
  */
-public record Conclusion(CallId call, String obstacle, List<Subject> tried, List<String> unstableTables, List<String> partners, boolean writesInBackground) {
+public record Conclusion(
+        CallId call,
+        String obstacle,
+        List<Subject> tried,
+        List<String> unstableTables,
+        List<String> partners,
+        boolean writesInBackground) {
     public static Conclusion notChecked(CallId call, String obstacle) {
         return new Conclusion(call, obstacle, List.of(), List.of(), List.of(), false);
     }
