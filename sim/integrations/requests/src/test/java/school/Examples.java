@@ -192,6 +192,23 @@ final class Examples {
     }
 
     @ContextConfiguration(classes = Registry.class)
+    static class Raffle extends Base {
+        @Test
+        void raffles() throws Exception {
+            send(post("/raffle"));
+        }
+    }
+
+    @ContextConfiguration(classes = Registry.class)
+    static class Receipts extends Base {
+        @Test
+        void addsReceipt() throws Exception {
+            jdbc.execute("create sequence if not exists ids");
+            send(post("/receipts"));
+        }
+    }
+
+    @ContextConfiguration(classes = Registry.class)
     static class Invoice extends Base {
         @Test
         void invoices() throws Exception {
@@ -199,7 +216,13 @@ final class Examples {
         }
     }
 
+    @ContextConfiguration(classes = Registry.class)
     static class InMemory extends Base {
+        @Test
+        void expands() throws Exception {
+            send(post("/expansion"));
+        }
+
         @Test
         void takesTicket() throws Exception {
             send(post("/tickets"));

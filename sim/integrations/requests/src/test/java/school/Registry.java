@@ -12,6 +12,8 @@ class Registry {
     private final JdbcTemplate jdbc;
     private final boolean hasChanged = Boolean.getBoolean("school.changed");
     private final AtomicInteger promotions = new AtomicInteger();
+    private final AtomicInteger raffles = new AtomicInteger();
+    private final AtomicInteger expansions = new AtomicInteger();
 
     Registry(JdbcTemplate jdbc) {
         this.jdbc = jdbc;
@@ -45,6 +47,30 @@ class Registry {
         int addition = hasChanged && promotions.incrementAndGet() > 12 ? 1 : 2;
         jdbc.update("merge into seat values ('Ann')");
         jdbc.update("update course set points = ?", number("select points from course") + addition);
+    }
+
+    /** One of two additions is lost. In the changed version, each request adds another amount, so even the first serial runs differ. */
+    @PostMapping("/raffle")
+    void raffle() {
+        int addition = hasChanged ? raffles.incrementAndGet() : 1;
+        jdbc.update("merge into seat values ('Ann')");
+        jdbc.update("update course set points = ?", number("select points from course") + addition);
+    }
+
+    /** One of two additions is lost. While Ariadne confirms that result, the request begins to add a course. */
+    @PostMapping("/expansion")
+    void expand() {
+        jdbc.update("update course set points = ?", number("select points from course") + 1);
+        if (expansions.incrementAndGet() > 11) {
+            jdbc.update("merge into course values (2, 0)");
+        }
+    }
+
+    /** Two receipts can get the same number. The changed version fixes that with a sequence, whose values differ between serial runs. */
+    @PostMapping("/receipts")
+    void addReceipt() {
+        int next = number(hasChanged ? "select next value for ids" : "select count(*) + 1 from receipt");
+        jdbc.update("insert into receipt values (?)", next);
     }
 
     /** The two writes are not atomic. The changed version only moves the second write to another thread. */

@@ -183,6 +183,7 @@ class RequestsModeTest {
         assertThat(run(Examples.InMemory.class)).singleElement().asString().contains("checked no write endpoint");
 
         assertThat(summary())
+                .containsPattern("Not checked: Equal replays leave different rows in course.\n  POST /expansion")
                 .containsPattern("Not checked: Its replay returns 409.*\n  POST /tickets")
                 .containsPattern("Not checked: After several replays, it returns 409.*\n  POST /votes");
     }
@@ -274,7 +275,11 @@ class RequestsModeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Promotion, The rows of course cannot be compared", "Invoice, Another thread writes"})
+    @CsvSource({
+        "Promotion, The rows of course cannot be compared",
+        "Raffle, The values of course.points cannot be compared",
+        "Invoice, Another thread writes"
+    })
     void change_that_only_hides_a_bug_is_not_verified(String example, String reason) throws ClassNotFoundException {
         Class<?> tests = Class.forName("school.Examples$" + example);
         String report = run(tests, "sim.strict=true").get(0);
@@ -284,6 +289,15 @@ class RequestsModeTest {
                 .singleElement()
                 .asString()
                 .contains(reason);
+    }
+
+    @Test
+    void sequence_is_verified_as_the_fix_of_a_duplicate_number() {
+        String report = run(Examples.Receipts.class, "sim.strict=true").get(0);
+        assertThat(report).containsPattern("receipt.cents +2 +1");
+        System.setProperty("school.changed", "true");
+
+        assertThat(run(Examples.Receipts.class, optionsOf("Verify", report))).isEmpty();
     }
 
     private static void createWitness(String url) throws SQLException {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param usual the reading that the public readers return
  * @param strict the reading in which those operations have succeeded, or null if the file has no such operation
- * @param warning the first warning about an unclear record, which begins with its position, or null if there is none
+ * @param warning the warning about the first unclear record, or null if all records are clear. The text begins with the
+ *     position of that record in the file.
  */
 @Internal
 public record Readings(

@@ -309,6 +309,20 @@ final class Masks implements Serializable {
                 && part.cells().keySet().stream().anyMatch(name -> isBookkeeping(new Column(part.table(), name)));
     }
 
+    /** See {@link ColumnMask#detail}. */
+    int detailOf(Column column) {
+        Mask mask = byColumn.getOrDefault(column.place(), new Mask(Level.NONE, Set.of()));
+        return isBookkeeping(column)
+                ? 0
+                : switch (mask.level) {
+                    case PRESENCE, RESTART -> 0;
+                    case VALUE -> 1;
+                    case WORDS_WITH_DIGITS -> 2;
+                    case VARYING_WORDS -> 2 + mask.stable.size();
+                    case NONE -> ColumnMask.EXACT;
+                };
+    }
+
     /** Returns the reason for each column that is not compared exactly. */
     Map<String, String> reasons() {
         return Maps.filterValues(

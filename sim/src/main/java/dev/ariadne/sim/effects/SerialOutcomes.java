@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,12 @@ public final class SerialOutcomes {
     /** The changes of one request that is sent three times. They must not hide a column, because no experiment is compared with them. */
     private final List<Counts> repetitions = new ArrayList<>();
 
+    /** The changes of the compared experiments. */
+    private final Set<Counts> experiments = new LinkedHashSet<>();
+
+    /** The lowest detail with which each masked column has been compared. */
+    private final Map<Column, Integer> lowestDetails = new LinkedHashMap<>();
+
     /** The most rows that violate a declared foreign key after any serial order. They are counted only on H2. */
     private long mostSerialOrphans;
 
@@ -62,8 +69,13 @@ public final class SerialOutcomes {
      */
     public record Schema(boolean isOfH2, boolean isGenerated) {}
 
-    /** @param check either wrong or doubtful data */
-    public record Mismatch(GenericCheck check, Difference difference) {
+    /**
+     * Rows that equal those of no serial order.
+     *
+     * @param check either wrong or doubtful data
+     * @param columns the columns that have wrong values, each with its current mask
+     */
+    public record Mismatch(GenericCheck check, Difference difference, List<ColumnMask> columns) {
         public boolean isQuestion() {
             return check == GenericCheck.DOUBTFUL_DATA;
         }
@@ -82,7 +94,7 @@ public final class SerialOutcomes {
         }
     }
 
-    private record Candidate(String order, RowDiff diff) {}
+    private record Candidate(String order, Counts expected, RowDiff diff) {}
 
     /** @param start every later list must have the same tables in the same order */
     public SerialOutcomes(List<Table> start, Schema schema) {
@@ -118,13 +130,27 @@ public final class SerialOutcomes {
         return SimThread.simulate(this::findUnstableTables);
     }
 
+    /** Returns the masks that may have hidden a wrong value from a comparison. The mask of a generated key hides none. */
+    public List<ColumnMask> lossyMasks() {
+        return SimThread.simulate(() -> {
+            List<Counts> replays = Stream.concat(samples.values().stream().flatMap(List::stream), experiments.stream())
+                    .toList();
+            return lowestDetails.entrySet().stream()
+                    .filter(entry -> !GeneratedKeys.fill(entry.getKey(), replays))
+                    .map(entry -> new ColumnMask(entry.getKey().place(), entry.getValue()))
+                    .toList();
+        });
+    }
+
     /** Returns the difference from the closest of the permitted orders, or nothing if the rows are right. */
     public Optional<Mismatch> compare(List<Table> end, List<String> permitted, Circumstances circumstances) {
         return SimThread.simulate(() -> {
             Set<String> unstable = findUnstableTables();
             UnaryOperator<Counts> compared =
                     changes -> changes.map(masks()::apply).filter(row -> !unstable.contains(row.table()));
-            Counts actual = compared.apply(changesOf(end));
+            Counts unmasked = changesOf(end);
+            experiments.add(unmasked);
+            Counts actual = compared.apply(unmasked);
             if (actual.isEmpty() && permitted.contains(NO_REQUEST)) {
                 return Optional.empty();
             }
@@ -133,7 +159,7 @@ public final class SerialOutcomes {
             Candidate closest = permitted.stream()
                     .flatMap(order -> samplesOf(order)
                             .map(compared)
-                            .map(expected -> new Candidate(order, diff(expected, actual))))
+                            .map(expected -> new Candidate(order, expected, diff(expected, actual))))
                     .min(Comparator.comparingInt(candidate -> candidate.diff.distance()))
                     .orElseThrow();
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
@@ -141,8 +167,26 @@ public final class SerialOutcomes {
             }
             Optional<String> doubt = doubtAboutOrder(actual, permitted, circumstances.ordersIfRejected, compared)
                     .or(() -> doubtAbout(closest.diff, end, circumstances));
-            return Optional.of(mismatchOf(closest, doubt));
+            return Optional.of(mismatchOf(closest, doubt, wrongColumnsOf(closest.expected, actual)));
         });
+    }
+
+    /** Returns the columns in which each missing row differs from the most similar extra row of its table. */
+    private List<ColumnMask> wrongColumnsOf(Counts expected, Counts actual) {
+        List<Row> extra = actual.minus(expected).positive().rows().toList();
+        return expected.minus(actual)
+                .positive()
+                .rows()
+                .flatMap(missing -> extra.stream()
+                        .filter(row -> row.table().equals(missing.table()))
+                        .map(missing::differences)
+                        .min(Comparator.comparingInt(Set::size))
+                        .stream()
+                        .flatMap(Set::stream)
+                        .map(name -> new Column(missing.table(), name)))
+                .distinct()
+                .map(column -> new ColumnMask(column.place(), masks().detailOf(column)))
+                .toList();
     }
 
     private Stream<Counts> samplesOf(String order) {
@@ -211,8 +255,19 @@ public final class SerialOutcomes {
                     .learnFromRows(samples.values().stream()
                             .map(group -> group.stream().map(Counts::positive).toList())
                             .toList());
+            noteDetails(masks);
         }
         return masks;
+    }
+
+    private void noteDetails(Masks current) {
+        samples.values().stream()
+                .flatMap(List::stream)
+                .flatMap(Counts::rows)
+                .flatMap(row -> row.cells().keySet().stream().map(name -> new Column(row.table(), name)))
+                .distinct()
+                .filter(column -> current.detailOf(column) != ColumnMask.EXACT)
+                .forEach(column -> lowestDetails.merge(column, current.detailOf(column), Math::min));
     }
 
     private Set<String> findUnstableTables() {
@@ -311,14 +366,17 @@ public final class SerialOutcomes {
                                 + MissingConstraint.describe(constraints) + ". Otherwise, it is a bug.");
     }
 
-    /** A log only grows, so a table that the request updates holds state, whatever its name is. hawkBit's {@code sp_action} is such a table. */
+    /**
+     * Returns whether a table has the name of a log, and the request never updates its rows. The name is not enough, because hawkBit keeps the state
+     * of its deployments in {@code sp_action}.
+     */
     private static boolean isLog(String table, List<String> statements) {
         Pattern update = Pattern.compile(
                 "(?i)\\bupdate\\s+(\\S+\\.)?\\W?" + Pattern.quote(table.substring(table.lastIndexOf('.') + 1)) + "\\b");
         return Vocabulary.isLog(table) && statements.stream().noneMatch(update.asPredicate());
     }
 
-    private static Mismatch mismatchOf(Candidate closest, Optional<String> doubt) {
+    private static Mismatch mismatchOf(Candidate closest, Optional<String> doubt, List<ColumnMask> columns) {
         RowDiff diff = closest.diff;
         List<String> introduction =
                 List.of("No serial order leaves these rows. The closest one is: " + closest.order + ".");
@@ -341,6 +399,7 @@ public final class SerialOutcomes {
                 new WrongData.Parts(introduction, diff.changes(), remarks));
         return new Mismatch(
                 doubt.isPresent() ? GenericCheck.DOUBTFUL_DATA : GenericCheck.WRONG_DATA,
-                new Difference(0, diff.summary(), diff.evidence(), data));
+                new Difference(0, diff.summary(), diff.evidence(), data),
+                columns);
     }
 }

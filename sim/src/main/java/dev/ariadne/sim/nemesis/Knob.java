@@ -186,7 +186,10 @@ public enum Knob {
     SAVED_SCOPE("saved.scope", "The kinds of experiments that those calls get."),
     SAVED_EXPLORED_CALL("saved.explored-call", "The call whose replays have shown the finding."),
     SAVED_EXPERIMENT("saved.experiment", "The race or the failure of that call that has shown the finding."),
-    SAVED_TABLES("saved.tables", "The tables whose rows are wrong in that finding.");
+    SAVED_OTHER_REQUEST("saved.other-request", "Whether the call has raced with a request other than its copy."),
+    SAVED_TABLES("saved.tables", "The tables whose rows are wrong in that finding."),
+    SAVED_COLUMNS(
+            "saved.columns", "The columns whose values are wrong in that finding, each with any mask that it had.");
 
     /** The value of a knob that a plan lacks. */
     public enum Default {

@@ -17,6 +17,7 @@ import dev.ariadne.sim.suite.requests.AnomalyReport;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.requests.SavedAnomaly;
 import dev.ariadne.sim.suite.requests.Selection;
 import dev.ariadne.sim.suite.summary.RequestResults;
 import java.util.List;
@@ -60,10 +61,8 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
         }
 
         private Plan plan() {
-            Plan plan = SavedPlans.of(run.result)
+            Plan plan = SavedAnomaly.addTo(SavedPlans.of(run.result), anomaly)
                     .withKnob(Knob.SAVED_FINDING, anomaly.id().toString())
-                    .withKnob(Knob.SAVED_EXPERIMENT, anomaly.subject().text())
-                    .withKnob(Knob.SAVED_TABLES, String.join(",", anomaly.tables()))
                     .withKnob(Knob.SAVED_SCOPE, run.requests.selection().scope().name())
                     .withKnob(Knob.SAVED_EXPLORED_CALL, call.text());
             int number = 0;

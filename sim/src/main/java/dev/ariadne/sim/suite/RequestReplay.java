@@ -1,7 +1,6 @@
 package dev.ariadne.sim.suite;
 
 import com.google.common.base.Enums;
-import com.google.common.base.Splitter;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.settings.BadSettingException;
@@ -13,8 +12,8 @@ import dev.ariadne.sim.suite.ExploringRun.Sighting;
 import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.SavedAnomaly;
 import dev.ariadne.sim.suite.requests.Selection;
-import dev.ariadne.sim.suite.requests.Subject;
 import dev.ariadne.sim.suite.summary.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +63,7 @@ final class RequestReplay {
             lines.addAll(sighting.describe(file, List.of()).lines());
             return failure(lines);
         }
-        Optional<String> gap = gapOf(run);
+        Optional<String> gap = new SavedAnomaly(plan).gapIn(conclusionOf(run));
         if (gap.isPresent()) {
             return failure(List.of((verifies ? "The fix is not verified" : "The replay is inconclusive") + ", because "
                     + call.endpoint() + " has not been checked. " + gap.get()));
@@ -98,49 +97,15 @@ final class RequestReplay {
 
     /** A partial fix can change the evidence, and can turn wrong data into a question. */
     private boolean preventsVerification(Anomaly anomaly) {
-        return (!anomaly.mismatch().isQuestion() || isOfPlan(anomaly.subject()))
+        return (!anomaly.mismatch().isQuestion() || new SavedAnomaly(plan).hasSubject(anomaly.subject()))
                 && !RequestFindings.isAccepted(anomaly.id());
     }
 
-    private boolean isOfPlan(Subject subject) {
-        return subject.text().equals(plan.knob(Knob.SAVED_EXPERIMENT));
-    }
-
-    private boolean mayShowFinding(String table) {
-        return !plan.has(Knob.SAVED_TABLES)
-                || Splitter.on(',').splitToList(plan.knob(Knob.SAVED_TABLES)).contains(table);
-    }
-
-    /** Says why the absence of the finding proves nothing. */
-    private Optional<String> gapOf(ExploringRun run) {
-        Conclusion conclusion = run.requests().concluded().stream()
+    private Conclusion conclusionOf(ExploringRun run) {
+        return run.requests().concluded().stream()
                 .filter(each -> each.call().equals(call))
                 .findFirst()
                 .orElseGet(() -> Conclusion.notChecked(call, run.whyNotConcluded(call)));
-        if (!conclusion.isChecked()) {
-            return Optional.of(conclusion.obstacle());
-        }
-        List<String> uncompared = conclusion.unstableTables().stream()
-                .filter(this::mayShowFinding)
-                .toList();
-        if (!uncompared.isEmpty()) {
-            return Optional.of("The rows of " + String.join(", ", uncompared)
-                    + " cannot be compared, because they differ between equal serial runs.");
-        }
-        boolean isTried = conclusion.tried().stream().anyMatch(this::isOfPlan);
-        if (isOfPlan(Subject.fault(call.endpoint()))) {
-            // A request with a single commit has no place for the failure any more.
-            return isTried || !conclusion.writesInBackground()
-                    ? Optional.empty()
-                    : Optional.of("Another thread writes after the request's commit, and that write cannot be failed.");
-        }
-        // A race with another call of the endpoint has the same subject as a race with the request's copy.
-        boolean lacksOtherCall = isOfPlan(Subject.race(call.endpoint(), call.endpoint()))
-                && plan.knob(Knob.SAVED_SCOPE).equals(Selection.Scope.PARTNERS.name())
-                && !conclusion.partners().contains(call.endpoint());
-        return isTried && !lacksOtherCall
-                ? Optional.empty()
-                : Optional.of("The other request of " + plan.knob(Knob.SAVED_EXPERIMENT) + " no longer succeeds.");
     }
 
     private static Verdict failure(List<String> lines) {

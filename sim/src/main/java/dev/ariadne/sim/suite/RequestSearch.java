@@ -128,7 +128,7 @@ final class RequestSearch {
             conclusions.addAll(run.requests().concluded());
             for (Conclusion each : run.requests().concluded()) {
                 pending.remove(each.call());
-                if (!each.partners().isEmpty()) {
+                if (each.comparisons().stream().anyMatch(Conclusion.Comparison::hasOtherRequest)) {
                     racedWithPartners.add(each.call().endpoint());
                 }
             }

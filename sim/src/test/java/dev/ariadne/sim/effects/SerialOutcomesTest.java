@@ -2,6 +2,7 @@ package dev.ariadne.sim.effects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.effects.SerialOutcomes.Schema;
@@ -11,6 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SerialOutcomesTest {
     private static final Table.ForeignKey OWNER = new Table.ForeignKey(List.of("owner"), "person", List.of("id"));
@@ -111,6 +114,73 @@ class SerialOutcomesTest {
 
         assertThat(outcomes.compare(rows("badge", false, 5), List.of("A"), new SerialOutcomes.Circumstances(List.of())))
                 .isPresent();
+    }
+
+    /** Returns a table with one row for each of the values, which are separated by spaces. */
+    private static List<Table> tickets(String values) {
+        return List.of(Table.of(
+                "ticket",
+                Splitter.on(' ')
+                        .omitEmptyStrings()
+                        .splitToStream(values)
+                        .map(value -> Map.of("code", value))
+                        .toList()));
+    }
+
+    private static SerialOutcomes learned(String start, String first, String second) {
+        SerialOutcomes outcomes = new SerialOutcomes(tickets(start), new Schema(false, false));
+        outcomes.learn("A", tickets(first));
+        outcomes.learn("A", tickets(second));
+        return outcomes;
+    }
+
+    private static Optional<Mismatch> compareTickets(SerialOutcomes outcomes, String actual) {
+        return outcomes.compare(tickets(actual), List.of("A"), new SerialOutcomes.Circumstances(List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1 2, 1 1", "1 1, 2 3"})
+    void mismatch_names_the_column_with_wrong_values(String expected, String actual) {
+        assertThat(compareTickets(learned("", expected, expected), actual)
+                        .orElseThrow()
+                        .columns())
+                .containsExactly(new ColumnMask("ticket.code", ColumnMask.EXACT));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "sequence, '', 8 9, 10 11, 13 12, false",
+        "sequence with a prefix, '', T-27-8 T-27-9, T-27-10 T-27-11, T-27-12 T-27-13, false",
+        "duplicate in a race, '', 1 2, 3 4, 5 5, true",
+        "running balance, '', 1 5, 3 9, 10 11, true",
+        "amount after a varying word, '', a-1 a-2, b-3 b-4, c-5 c-6, true",
+        "counter in a new row, '', 3, 7, 6, true",
+        "overwritten counters, 0 0, 1 2, 3 4, 5 6, true"
+    })
+    void mask_is_lossy_unless_its_column_has_generated_keys(
+            String name, String start, String first, String second, String race, boolean isLossy) {
+        SerialOutcomes outcomes = learned(start, first, second);
+
+        assertThat(compareTickets(outcomes, race)).as(name).isEmpty();
+        assertThat(outcomes.lossyMasks()).as(name).hasSize(isLossy ? 1 : 0);
+    }
+
+    @Test
+    void mask_of_uuids_is_not_lossy() {
+        String pair = "9b2f0c1e-0000-4000-8000-00000000000# 1c7d44aa-0000-4000-8000-00000000000#";
+        SerialOutcomes outcomes = learned("", pair.replace('#', 'a'), pair.replace('#', 'b'));
+
+        assertThat(compareTickets(outcomes, pair.replace('#', 'c'))).isEmpty();
+        assertThat(outcomes.lossyMasks()).isEmpty();
+    }
+
+    @Test
+    void values_that_vary_only_after_three_requests_are_still_compared() {
+        SerialOutcomes outcomes = learned("0", "2", "2");
+        outcomes.learnRepetition(tickets("3"));
+        outcomes.learnRepetition(tickets("4"));
+
+        assertThat(compareTickets(outcomes, "1")).get().matches(found -> !found.isQuestion());
     }
 
     @Test

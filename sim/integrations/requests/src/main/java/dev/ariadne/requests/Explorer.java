@@ -9,6 +9,7 @@ import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.Conclusion.Comparison;
 import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.requests.Selection.Scope;
 import dev.ariadne.sim.suite.requests.Subject;
@@ -52,7 +53,7 @@ final class Explorer {
     private final Bench bench;
     private final Map<List<Request>, List<Result>> samples = new HashMap<>();
     private final List<Subject> tried = new ArrayList<>();
-    private final List<String> partners = new ArrayList<>();
+    private final List<Comparison> comparisons = new ArrayList<>();
     private final Set<String> unstableTables = new TreeSet<>();
 
     private interface Experiment {
@@ -96,7 +97,7 @@ final class Explorer {
         }
         boolean writesInBackground = bench.hadBackgroundWrites();
         copies.requireEffect(); // further samples may have shown that none of the request's tables can be compared
-        return new Conclusion(id, "", tried, List.copyOf(unstableTables), partners, writesInBackground);
+        return new Conclusion(id, "", tried, List.copyOf(unstableTables), comparisons, writesInBackground);
     }
 
     private static void requireSuccess(Result result, String opening) throws NotCheckableException {
@@ -116,11 +117,7 @@ final class Explorer {
             }
             if (!endpoints.contains(other.endpoint()) && texts.add(other.text()) && hasEffect(other)) {
                 endpoints.add(other.endpoint());
-                int before = tried.size();
                 new Pair(request, other).race();
-                if (tried.size() > before) {
-                    partners.add(other.endpoint());
-                }
             }
         }
     }
@@ -176,6 +173,8 @@ final class Explorer {
         /** The anomalies that need no further confirmation. The experiments continue after one, because a user may accept it. */
         private final Set<FindingId> confirmed = new HashSet<>();
 
+        private boolean hasIntervened;
+
         Pair(Request a, Request b) throws SQLException, InterruptedException, NotCheckableException {
             this.a = a;
             this.b = b;
@@ -215,6 +214,7 @@ final class Explorer {
                     });
                 }
             }
+            addComparison(subject);
         }
 
         /** Fails the first write after each commit. */
@@ -229,6 +229,13 @@ final class Explorer {
             for (int write : spread(writes, FAULTS_MAX)) {
                 check(Subject.fault(a.endpoint()), care -> bench.failAndRetry(a, write, care));
             }
+            addComparison(Subject.fault(a.endpoint()));
+        }
+
+        private void addComparison(Subject subject) {
+            if (hasIntervened) {
+                comparisons.add(new Comparison(subject, !a.equals(b), outcomes.lossyMasks()));
+            }
         }
 
         private void check(Subject subject, Experiment experiment)
@@ -236,6 +243,7 @@ final class Explorer {
             Result quick = experiment.perform(Care.QUICK);
             if (quick.executions().stream().anyMatch(Execution::hasIntervened)) {
                 tried.add(subject);
+                hasIntervened = true;
             }
             if (newAnomalyOf(subject, quick).isPresent()) {
                 confirm(subject, experiment);

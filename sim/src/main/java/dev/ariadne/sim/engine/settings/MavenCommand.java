@@ -45,9 +45,10 @@ public final class MavenCommand {
             words.addAll(repeatedArguments(argumentsOfMaven()));
         }
         if (!module.isEmpty()) {
-            boolean racesRequests =
-                    execution != null && SimOption.ALL.value().orElse("").equals("requests");
-            String upstream = racesRequests && buildsOneModule(argumentsOfMaven()) ? "" : " -am";
+            String upstream =
+                    execution == null || needsUpstream(SimOption.ALL.value().orElse(""), argumentsOfMaven())
+                            ? " -am"
+                            : "";
             words.add("-pl " + BuildTool.quoted(module) + upstream + " -D" + (isFailsafe ? "failsafe" : "surefire")
                     + ".failIfNoSpecifiedTests=false");
         }
@@ -58,11 +59,16 @@ public final class MavenCommand {
         return String.join(" ", words);
     }
 
+    /** Returns whether the plugin's replay gets {@code -am}. The other modes always get it, because their replay lines must not change. */
+    static boolean needsUpstream(String mode, List<String> arguments) {
+        return !mode.equals("requests") || !buildsOneModule(arguments);
+    }
+
     /**
      * Returns whether a build takes the other modules from the repository. With {@code -am}, its replay would use their class folders instead, and
      * another class path can change the hash of a run.
      */
-    static boolean buildsOneModule(List<String> arguments) {
+    private static boolean buildsOneModule(List<String> arguments) {
         List<String> words = arguments.stream()
                 .flatMap(word -> Splitter.on('=').limit(2).splitToStream(word))
                 .map(word -> word.equals("--projects") ? "-pl" : word)

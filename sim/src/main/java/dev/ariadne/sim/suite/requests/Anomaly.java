@@ -70,6 +70,11 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
                 .toList();
     }
 
+    /** Returns whether the experiment has two different requests, instead of a copy or a retry. */
+    boolean hasOtherRequest() {
+        return participants.stream().map(Participant::request).distinct().count() > 1;
+    }
+
     /** Returns the tables whose rows differ from those of the closest serial order. */
     public List<String> tables() {
         WrongData data = mismatch.difference().data();

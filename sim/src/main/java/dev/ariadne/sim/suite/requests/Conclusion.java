@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.requests;
 
+import dev.ariadne.sim.effects.ColumnMask;
 import java.util.List;
 
 /**
@@ -8,7 +9,7 @@ import java.util.List;
  * @param obstacle says why the call has not been checked; empty if it has
  * @param tried has an element for each experiment whose hold or failure has happened
  * @param unstableTables the tables that could not be compared, because they differ between equal serial runs
- * @param partners the endpoints of the other requests with which the call has raced
+ * @param comparisons has an element for each group of those experiments that shares its requests and its serial orders
  * @param writesInBackground whether another thread writes for the request, so that no experiment can fail that write
  */
 public record Conclusion(
@@ -16,8 +17,16 @@ public record Conclusion(
         String obstacle,
         List<Subject> tried,
         List<String> unstableTables,
-        List<String> partners,
+        List<Comparison> comparisons,
         boolean writesInBackground) {
+    /**
+     * The comparison of some experiments with their serial orders.
+     *
+     * @param hasOtherRequest whether the call has raced with a request other than its copy
+     * @param masks the columns in which the comparison may have missed a wrong value
+     */
+    public record Comparison(Subject subject, boolean hasOtherRequest, List<ColumnMask> masks) {}
+
     public static Conclusion notChecked(CallId call, String obstacle) {
         return new Conclusion(call, obstacle, List.of(), List.of(), List.of(), false);
     }

@@ -3,6 +3,8 @@ package dev.ariadne.sim.engine.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,7 +23,13 @@ class MavenCommandTest {
                 "test -pl !app | false"
             })
     void build_of_one_module_takes_the_others_from_the_repository(String arguments, boolean expected) {
-        assertThat(MavenCommand.buildsOneModule(Splitter.on(' ').splitToList(arguments)))
-                .isEqualTo(expected);
+        assertThat(MavenCommand.needsUpstream("requests", Splitter.on(' ').splitToList(arguments)))
+                .isEqualTo(!expected);
+    }
+
+    @Test
+    void replay_of_another_mode_always_builds_the_upstream_modules() {
+        assertThat(MavenCommand.needsUpstream("fast", List.of("test", "-pl", "app")))
+                .isTrue();
     }
 }

@@ -15,7 +15,7 @@ class AnomalyTest {
         WrongData.Parts parts = new WrongData.Parts(List.of(), List.of(), List.of());
         WrongData data = new WrongData("", List.of(), List.of(), List.of(), List.of(), 0, parts);
         Difference difference = new Difference(0, table, Evidence.of(Evidence.Kind.TABLE, table), data);
-        return new Anomaly(subject, new Mismatch(GenericCheck.WRONG_DATA, difference), List.of());
+        return new Anomaly(subject, new Mismatch(GenericCheck.WRONG_DATA, difference, List.of()), List.of());
     }
 
     @Test
