@@ -64,6 +64,9 @@ final class Executions<R extends @Nullable Object> {
     private final ListMultimap<Key, Execution> waiting = LinkedListMultimap.create();
     private final Set<Execution> due = new LinkedHashSet<>();
 
+    /** The commands that this node, as the leader, could not append yet. */
+    private final Set<Execution> rejected = new LinkedHashSet<>();
+
     /** This node's client names that have no request in flight. Reusing them keeps the table of sessions small. */
     private final Deque<String> idleClients = new ArrayDeque<>();
 
@@ -152,6 +155,7 @@ final class Executions<R extends @Nullable Object> {
 
     private void release(Key key, Execution execution) {
         due.remove(execution);
+        rejected.remove(execution);
         if (execution.hasOwnId) {
             idleClients.push(key.client());
         }
@@ -186,12 +190,31 @@ final class Executions<R extends @Nullable Object> {
 
     private void propose(long now) {
         for (Execution execution : due) {
-            if (execution.request.beginProposal()) {
-                boolean isAccepted = node.propose(now, execution.entry) instanceof ProposeResult.Accepted;
-                execution.retryTick = isAccepted ? NEVER : ticks + 1;
+            if (tryPropose(now, execution)) {
+                rejected.remove(execution);
+            } else {
+                rejected.add(execution);
             }
         }
         due.clear();
+    }
+
+    /** Proposes the rejected commands in their order, until the leader rejects one again. */
+    void retryRejected(long now) {
+        Iterator<Execution> each = rejected.iterator();
+        while (each.hasNext() && node.isLeader() && tryPropose(now, each.next())) {
+            each.remove();
+        }
+    }
+
+    /** Returns false if the leader rejects a command whose caller is still waiting. */
+    private boolean tryPropose(long now, Execution execution) {
+        if (!execution.request.beginProposal()) {
+            return true;
+        }
+        boolean isAccepted = node.propose(now, execution.entry) instanceof ProposeResult.Accepted;
+        execution.retryTick = isAccepted ? NEVER : ticks + 1;
+        return isAccepted;
     }
 
     private void forward(NodeId leader) {

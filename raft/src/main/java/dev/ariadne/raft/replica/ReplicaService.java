@@ -54,6 +54,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final MemberRequests changes;
     private final Formats formats;
     private final Executions<R> executions;
+    private final DeferredProposals deferred;
     private final Transfers transfers;
     private final SnapshotRequests snapshots;
     private final OutageDetector outages;
@@ -68,6 +69,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     /** Whether the latest contact for this ID had this incarnation. A new node replays the removal of its predecessor. */
     private boolean wasMember;
 
+    private long appliedAtLastRetry;
     private boolean stopped;
     private volatile @Nullable Thread loopThread;
 
@@ -99,6 +101,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         changes = new MemberRequests(node);
         formats = new Formats(node, host.formatUpgrade());
         executions = new Executions<>(node, host, state, formats, sessionsMax);
+        deferred = new DeferredProposals(node);
         transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
         outages = new OutageDetector(log, config, host::trouble);
@@ -268,6 +271,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         changes.advance(now);
         transfers.startIfDue(now);
         node.flush();
+        retryRejectedCommands(now);
         if (node.failure() == null) { // otherwise the replica fails the requests with the cause
             if (log.flushed(node)) {
                 metrics.snapshotTaken();
@@ -278,6 +282,24 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             commands.failIfDeposed(node);
             changes.failIfDeposed();
             transfers.reportOutcome();
+        }
+    }
+
+    /**
+     * Proposes the commands again that exceeded the limit of uncommitted bytes, as soon as applied entries have freed space.
+     * A command near that limit fits only if no other entry is pending. Retries on ticks alone can miss every such
+     * moment, because the members also propose their clock reports on ticks.
+     */
+    private void retryRejectedCommands(long now) {
+        if (node.applied() == appliedAtLastRetry || node.failure() != null) {
+            return;
+        }
+        appliedAtLastRetry = node.applied();
+        long lastIndex = node.lastIndex();
+        executions.retryRejected(now);
+        deferred.retry(now);
+        if (node.lastIndex() > lastIndex) {
+            node.flush();
         }
     }
 
@@ -316,7 +338,11 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         if (!stopped) {
             outages.heard(now, message);
             publisher.received(message);
-            node.receive(now, message);
+            if (message instanceof Message.Propose forwarded) {
+                deferred.offer(now, forwarded);
+            } else {
+                node.receive(now, message);
+            }
         }
     }
 
