@@ -56,6 +56,9 @@ final class ElectionOracle {
     /** The voters whose granted pre-votes have arrived, by term and candidate. */
     private final Map<Long, Map<NodeId, Set<NodeId>>> preElectors = new TreeMap<>();
 
+    /** The voters that have decided to grant a pre-vote, by term and candidate. */
+    private final Map<Long, Map<NodeId, Set<NodeId>>> preVoteDecisions = new TreeMap<>();
+
     /** The term of the last granted pre-vote that each node received. */
     private final Map<Integer, Long> preVotes = new TreeMap<>();
 
@@ -268,6 +271,17 @@ final class ElectionOracle {
                 "leads term %s but grants a pre-vote: %s",
                 view.node(node).term,
                 request);
+        electors(preVoteDecisions, request.term(), request.from()).add(NodeId.of(node));
+    }
+
+    /** Called when a node sends a granted pre-vote, which must follow a decision that {@link #grantingPreVote} has checked. */
+    void sendingPreVote(int node, RequestVoteResponse vote) {
+        view.require(
+                electors(preVoteDecisions, vote.term(), vote.to()).contains(vote.from()),
+                "PreVote",
+                node,
+                "sends a pre-vote that it has not decided to grant: %s",
+                vote);
     }
 
     /** Called when a node receives TimeoutNow and is about to campaign. */

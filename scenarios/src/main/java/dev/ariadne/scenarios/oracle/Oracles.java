@@ -444,6 +444,8 @@ public final class Oracles implements ClusterListener {
         followers.sending(node, message);
         if (message instanceof RequestVoteResponse m && m.granted() && !m.preVote()) {
             voting(node, m.term(), m.to());
+        } else if (message instanceof RequestVoteResponse m && m.granted()) {
+            elections.sendingPreVote(node, m);
         } else if (message instanceof RequestVote m && !m.isPreVote()) {
             voting(node, m.term(), m.from());
         } else if (message instanceof AppendEntriesResponse m && m.accepted()) {

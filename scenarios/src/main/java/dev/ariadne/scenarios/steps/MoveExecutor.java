@@ -107,8 +107,11 @@ final class MoveExecutor {
         }
     }
 
-    /** Ends all faults, and checks that the cluster recovers and becomes quiet. */
+    /** Checks that the store could be restored from its present state, ends all faults, and checks that the cluster recovers. */
     void finish() {
+        if (cluster.runsStore()) {
+            cluster.oracles().checkSuccessors();
+        }
         World world = cluster.world();
         world.trace().continueFrom(0);
         world.trace().record(world.now(), EventKind.HEAL, 0, 0, 0, "all faults end");

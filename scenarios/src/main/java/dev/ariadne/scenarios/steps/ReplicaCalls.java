@@ -55,13 +55,15 @@ final class ReplicaCalls implements Service {
     /** A command, which is one operation of the history even if it has several attempts. */
     private static final class Write {
         final int operation;
+        final @Nullable RequestId id;
         boolean hasSucceeded;
 
         /** The number of attempts that have not reported that they had no effect. */
         int openAttempts;
 
-        Write(int operation) {
+        Write(int operation, @Nullable RequestId id) {
             this.operation = operation;
+            this.id = id;
         }
     }
 
@@ -194,11 +196,12 @@ final class ReplicaCalls implements Service {
         RequestId id = words.size() == 3
                 ? null
                 : new RequestId(words.get(4), sequence, cluster.world().epochNanos() / 1_000_000 + sequence);
+        Write earlier = writes.get(command);
         checkArgument(
-                id != null || !writes.containsKey(command),
-                "request '%s': only a named client may repeat a command",
+                earlier == null || (id != null && id.equals(earlier.id)),
+                "request '%s': only the named client that sent a command may repeat it, so choose another number",
                 call.text());
-        Write write = writes.computeIfAbsent(command, any -> new Write(invoke(key, "put", command)));
+        Write write = writes.computeIfAbsent(command, any -> new Write(invoke(key, "put", command), id));
         write.openAttempts++;
         start(
                 call,

@@ -2,6 +2,8 @@ package dev.ariadne.scenarios.steps;
 
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.scenarios.cluster.Knob;
+import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Oracles;
 import java.util.ArrayList;
@@ -27,6 +29,9 @@ final class StepLiveness {
     private final Oracles oracles;
     private final Service service;
 
+    /** The deadline also covers the timeouts of disks and clients, which do not depend on the length of a tick. */
+    private final long deadlineTicks;
+
     /** The leader's last entry before the latest tick of the current wait, or zero. */
     private EntryId beforeTick = EntryId.ZERO;
 
@@ -34,6 +39,10 @@ final class StepLiveness {
         this.cluster = cluster;
         oracles = cluster.oracles();
         service = cluster.service();
+        StepSettings settings = cluster.settings();
+        long clientNanos = cluster.runsStore() ? 2 * settings.knobs().nanos(Knob.OPERATION_MILLIS) : 0;
+        deadlineTicks = (long) TIMEOUTS_MAX * settings.electionTicks()
+                + (clientNanos + Knobs.DISK_TIMEOUT.toNanos()) / settings.tickNanos();
     }
 
     /**
@@ -158,7 +167,7 @@ final class StepLiveness {
     private boolean await(BooleanSupplier condition) {
         drain();
         beforeTick = EntryId.ZERO;
-        for (int tick = 0; tick < TIMEOUTS_MAX * cluster.settings().electionTicks() && !cluster.hasFailed(); tick++) {
+        for (int tick = 0; tick < deadlineTicks && !cluster.hasFailed(); tick++) {
             if (condition.getAsBoolean()) {
                 return true;
             }

@@ -35,7 +35,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -59,6 +61,7 @@ final class StoreService implements Service {
     private final RejectedCalls rejectedCalls;
     private final List<StepClient> clients = new ArrayList<>();
     private final Workload workload;
+    private final Set<String> writtenValues = new TreeSet<>();
 
     /** Whether the clients use the request paths of the nodes. */
     private final boolean hasFronts;
@@ -217,6 +220,10 @@ final class StoreService implements Service {
                     text,
                     clients.size() - 1);
             return node -> {
+                checkArgument(
+                        operation.value() == null || writtenValues.add(operation.slot() + " " + operation.value()),
+                        "request '%s': the oracles identify a write by its value, so choose another value",
+                        text);
                 clients.get(operation.client()).firstNodes.add(node);
                 workload.start(operation);
             };

@@ -65,19 +65,28 @@ final class ScenarioBatches {
         return of(scenario, corpus, Stream.empty());
     }
 
-    /** Returns seeds that follow a batch as tests. A second batch would run its first seed twice. */
-    Stream<DynamicTest> furtherSeeds(PlanSource scenario, List<Long> seeds) {
-        return !runsWholeCorpus()
-                ? Stream.empty()
-                : seeds.stream()
-                        .map(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-                            RunReport report = Run.of(scenario.plan(seed), new Trace());
-                            assertThat(report.violation())
-                                    .as("./ariadne replay %s --seed %s", scenario.text(), seed)
-                                    .isNull();
-                            reachedByFurtherSeeds.addAll(Maps.filterValues(report.situations(), times -> times > 0)
-                                    .keySet());
-                        }));
+    /** Returns the seeds that the default part of the corpus lacks as tests, or all seeds if that part has not run. */
+    Stream<DynamicTest> furtherSeeds(PlanSource scenario, SeedCorpus corpus) {
+        if (!runsWholeCorpus()) {
+            return Stream.empty();
+        } else if (!results.containsKey(scenario.text())) {
+            return onMachines(scenario, corpus);
+        }
+        // A second batch would run its first seed twice.
+        List<Long> earlier = corpus.defaultPart().seeds(scenario);
+        return corpus.seeds(scenario).stream()
+                .filter(seed -> !earlier.contains(seed))
+                .map(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
+                    RunReport report = Run.of(scenario.plan(seed), new Trace());
+                    assertThat(report.violation())
+                            .as("./ariadne replay %s --seed %s", scenario.text(), seed)
+                            .isNull();
+                    assertThat(report.counts().get(Count.UNDECIDED))
+                            .as("histories on which the checker gave up")
+                            .isZero();
+                    reachedByFurtherSeeds.addAll(Maps.filterValues(report.situations(), times -> times > 0)
+                            .keySet());
+                }));
     }
 
     /** Returns a test that the corpus of a scenario, which must have run before it, has reached all given conditions. Other seeds have no such test. */

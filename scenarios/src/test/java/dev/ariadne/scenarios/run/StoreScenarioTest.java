@@ -4,8 +4,6 @@ import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.production.RequestCoverage;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -31,10 +29,8 @@ class StoreScenarioTest {
     @Tag("live")
     @TestFactory
     Stream<DynamicTest> production_with_other_seeds() throws IOException {
-        List<Long> others = new ArrayList<>(CORPUS.seeds(SCENARIO));
-        others.removeAll(CORPUS.defaultPart().seeds(SCENARIO));
         return Stream.concat(
-                BATCHES.furtherSeeds(SCENARIO, others),
+                BATCHES.furtherSeeds(SCENARIO, CORPUS),
                 BATCHES.reaches(SCENARIO.text(), RequestCoverage.of(SCENARIO.text())));
     }
 

@@ -112,6 +112,36 @@ class StepRunTest {
     }
 
     @Test
+    void deadline_for_responses_covers_the_timeout_of_a_client() {
+        Plan plan = plan("steps", "time out 1", "at 1 client=0 put k v", "lose 100% of messages at 1")
+                .withKnob("election-ticks", "4")
+                .withKnob("request-path", "1");
+        List<TimedOperation> moves = new ArrayList<>(plan.operations());
+        moves.set(2, new TimedOperation(moves.get(1).at(), moves.get(2).operation()));
+
+        assertThat(StepRun.of(plan.withOperations(moves), new Trace()).violation())
+                .isNull();
+    }
+
+    @Test
+    void deadline_for_progress_covers_the_timeout_of_a_disk() {
+        Plan plan = plan("steps", "time out 1", "check liveness of 2,3 with others stalled");
+
+        assertThat(StepRun.of(plan.withKnob("tick-millis", "5"), new Trace()).violation())
+                .isNull();
+    }
+
+    @Test
+    void plan_that_writes_one_value_twice_is_rejected() {
+        assertThatThrownBy(() -> run("steps", "time out 1", "at 1 client=0 put k v", "at 1 client=1 put k v"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("choose another value");
+        assertThatThrownBy(() -> run("steps-replica", "time out 1", "at 1 execute k 1 as a", "at 1 execute k 1 as b"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("choose another number");
+    }
+
+    @Test
     void codec_rejects_corrupted_messages() {
         StepRun run = run("steps", "delay 1 -> 2", "time out 1", "corrupt messages to 2", "end delay 1 -> 2");
 

@@ -29,7 +29,7 @@ public record SeedCorpus(List<Entry> entries) {
 
     /** A seed on machines takes as long as 200 other seeds, so {@code mvn test} runs only those with one of these conditions. */
     private static final List<String> DEFAULT_MACHINE_CONDITIONS =
-            List.of(PLANNED + "production with TLS", PLANNED + "backup in production");
+            List.of(PLANNED + "production with TLS", PLANNED + "backup in production", PLANNED + "vanishing-files");
 
     private static final String HEADER = """
             # The seeds that 'mvn test' and the live tests run. '%s' writes this file.
