@@ -131,6 +131,19 @@ class KvMachineReadsTest {
     }
 
     @Test
+    void watch_from_any_revision_gets_the_next_change_or_is_forgotten() {
+        fillAtRandom(100);
+        for (Change next : changes) {
+            Result result = machine.read(new Watch(Bytes.EMPTY, next.revision() - 1, 1, 0));
+            if (!(result instanceof Result.Forgotten)) {
+                assertThat(((Changes) result).changes())
+                        .as("first change after revision %s", next.revision() - 1)
+                        .containsExactly(next);
+            }
+        }
+    }
+
+    @Test
     void large_changes_are_discarded_sooner() {
         open();
         for (int i = 0; i < 20; i++) {

@@ -8,6 +8,7 @@ import dev.ariadne.raft.core.Message.HeartbeatResponse;
 import dev.ariadne.raft.core.Message.ReadIndex;
 import dev.ariadne.raft.core.Message.ReadIndexResponse;
 import dev.ariadne.raft.core.ReadOption;
+import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.NodeId;
 import java.io.IOException;
 import java.util.List;
@@ -105,6 +106,22 @@ class RaftNodeReadTest {
     }
 
     @Test
+    void learner_of_a_single_voter_serves_reads() throws IOException {
+        NodeCluster small = new NodeCluster(1);
+        small.elect(1);
+        NodeCluster.Replica learner = small.join(2, 0);
+        small.replica(1).change(Transition.AUTO, "l2", NodeCluster.contacts(2));
+        small.tick(3);
+        for (long read = 1; read <= 3; read++) {
+            assertThat(learner.read(read)).isTrue();
+            small.tick(100);
+        }
+        assertThat(learner.machine.readable)
+                .as("reads that the learner has served")
+                .containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
     void a_read_waits_for_a_snapshot_too() {
         cluster.isolate(2);
         cluster.propose(1, 1, 30);
@@ -180,6 +197,33 @@ class RaftNodeReadTest {
      * The worst case: a follower's tick comes just after the heartbeat, and each of the leader's ticks comes as late as
      * possible.
      */
+    @Test
+    void isolated_leader_serves_no_lease_read_after_its_successor_has_committed_a_write() throws IOException {
+        int overlaps = 0;
+        for (int ticksBefore = 40; ticksBefore < 50; ticksBefore++) {
+            NodeCluster leased = new NodeCluster(3, NodeCluster.config(true, true, ReadOption.LEASE_IF_ASKED));
+            leased.tick(ticksBefore); // the isolation starts at different times between two quorum checks
+            NodeCluster.Replica old =
+                    leased.replica(leased.replica(1).node.leader().value());
+            leased.isolate(old.id.value());
+            for (int tick = 0; tick < 20 && old.node.isLeader(); tick++) {
+                for (NodeCluster.Replica other : leased.replicas.values()) {
+                    if (other.node.isLeader() && other.term() > old.term()) {
+                        overlaps++;
+                        leased.propose(other.id.value(), tick, tick);
+                        assertThat(other.machine.data).contains("x" + tick);
+                        old.node.readUnderLease(old.now, tick);
+                    }
+                }
+                leased.tick(1);
+            }
+            assertThat(old.machine.readable)
+                    .as("reads that miss a committed write")
+                    .isEmpty();
+        }
+        assertThat(overlaps).as("ticks with two leaders").isPositive();
+    }
+
     @Test
     void lease_expires_before_its_grantor_can_vote_again() throws IOException {
         NodeCluster leased = leased();
