@@ -10,6 +10,7 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.steps.StepScenario;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.batch.TestParts;
 import dev.ariadne.sim.engine.run.OutputFolder;
@@ -207,6 +208,7 @@ final class ScenarioBatches {
             lines.add(ROW.formatted("scenario", "seeds", "faults", "checked operations", "simulated seconds"));
             for (String name : results.keySet()) {
                 if (results.size() <= 3
+                        || isStepped(name)
                         || List.of(NodeScenario.NAME, Scenario.SWARM.text()).contains(name)) {
                     lines.add(row(name, List.of(others.remove(name))));
                 }
@@ -219,7 +221,7 @@ final class ScenarioBatches {
                     .distinct()
                     .count();
             lines.add(
-                    "The table counts only scenarios that passed, and faults that had an effect. These faults were of "
+                    "The table counts only scenarios that passed. The faults of steps are hostile moves. The other faults had an effect, and were of "
                             + kinds + " kinds.");
         }
         conditions.summary().ifPresent(lines::add);
@@ -248,13 +250,20 @@ final class ScenarioBatches {
         new OutputFolder("scenarios", TARGET.resolve("fuzz-summary"), TOP).write(file, String.join("\n", lines));
     }
 
+    private static boolean isStepped(String name) {
+        return Stream.of(StepScenario.values())
+                .anyMatch(scenario -> scenario.text().equals(name));
+    }
+
     private static String row(String name, Collection<Statistics> batches) {
         Function<ToLongFunction<Statistics>, String> sum = figure -> String.format(
                 Locale.ROOT, "%,d", batches.stream().mapToLong(figure).sum());
         return ROW.formatted(
                 name,
                 sum.apply(Statistics::runs),
-                sum.apply(Statistics::effectiveFaultCount),
+                sum.apply(totals -> isStepped(name)
+                        ? new ScenarioStatistics(totals).get(Count.FAULTS)
+                        : totals.effectiveFaultCount()),
                 sum.apply(totals -> new ScenarioStatistics(totals).get(Count.OPERATIONS_DONE)),
                 sum.apply(totals -> new ScenarioStatistics(totals).get(Count.SIMULATED_MILLIS) / 1_000));
     }
