@@ -555,11 +555,10 @@
                   <regexPropertySettings>
                     <setting>
                       <name>maven.test.failure.ignore</name>
-                      <!-- In any other build, the property keeps this text, which Surefire reads as false. -->
-                      <value>${project.artifactId} ${session.goals} ${session.projects}.</value>
-                      <regex>^ariadne-(raft|kvstore|kvstore-cli|sim-agent|sim|checker|sim-linux|scenarios) \[(clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*</regex>
-                      <replacement>true</replacement>
-                      <failIfNoMatch>false</failIfNoMatch>
+                      <!-- The second alternative yields false in any other build. Without a match, the plugin would log the long value twice. -->
+                      <value>true false ${project.artifactId} ${session.goals} ${session.projects}.</value>
+                      <regex>^(true) false ariadne-(?:raft|kvstore|kvstore-cli|sim-agent|sim|checker|sim-linux|scenarios) \[(?:clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*|^true (false) .*</regex>
+                      <replacement>$1$2</replacement>
                     </setting>
                   </regexPropertySettings>
                 </configuration>
