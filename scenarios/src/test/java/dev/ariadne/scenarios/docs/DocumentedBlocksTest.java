@@ -194,7 +194,7 @@ class DocumentedBlocksTest {
                     database-service.md | ShopTest.data_is_right: The first | example
                     database-service.md | Wrong data | example
                     effects.md |  | example
-                    findings.md | finding CartTest | example
+                    findings.md | finding ShopTest | by hand
                     http-scripts.md |  | example
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))
