@@ -113,11 +113,11 @@ class DocumentedBlocksTest {
                     seeds-plans-traces.md | ./ariadne prove | SimTestTest
                     benchmarks.md | mvn test | RealFileSystemTest
                     request-races.md | mvn dev.ariadne | by hand
-                    request-races.md | Wrong data | example
+                    request-races.md | Wrong data | .ci/run
                     existing-tests.md | mvn dev.ariadne | .ci/checks/existing-tests
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     database-service.md | mvn package | by hand
-                    failures.md | Assertion failed | example
+                    failures.md | Assertion failed | by hand
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
                     store-steps.md | Check "ReadQuorum" | ExplainedBugsTest
                     failures.md | mvn test | by hand
@@ -141,7 +141,7 @@ class DocumentedBlocksTest {
                     install.md | Likely cause | .ci/checks/template
                     install.md | mvn package | .ci/release/archive
                     install.md | tar xzf | .ci/release/archive
-                    search-reference.md | Tolerated: | example
+                    search-reference.md | Tolerated: | by hand
                     search.md | EchoClientTest | by hand
                     search.md | mvn test | example
                     junit.md | @OnMachine | not run
@@ -156,12 +156,13 @@ class DocumentedBlocksTest {
                     operations.md | curl --cacert | KvNodeMembersTest
                     servers.md | @SimTest | .ci/checks/servers
                     servers.md | Postgres db = Postgres.withStandby | example
-                    containers.md | Containers that differ | example
+                    containers.md | Containers that differ | by hand
                     containers.md |  | .ci/checks/existing-tests
                     spring-boot.md | mvn test | .ci/checks/examples
                     spring-boot.md | @SimTest | TemplateTest
                     linux.md | @SimTest | ServersTest
                     linux.md | .ci/ | .ci/nightly
+                    races.md | Likely cause | by hand
                     races.md |  | example
                     raft-core.md | cp -r | .ci/checks/raft-core
                     raft-core.md | mvn | .ci/checks/raft-core
@@ -191,8 +192,8 @@ class DocumentedBlocksTest {
                     workloads.md |  | by hand
                     api.md | List<String> saved | example
                     database-service.md | @SimTest | .ci/run
-                    database-service.md | ShopTest.data_is_right: The first | example
-                    database-service.md | Wrong data | example
+                    database-service.md | ShopTest.data_is_right: The first | by hand
+                    database-service.md | Wrong data | by hand
                     effects.md |  | example
                     findings.md | finding ShopTest | by hand
                     http-scripts.md |  | example
