@@ -183,6 +183,28 @@ final class Examples {
         }
     }
 
+    @ContextConfiguration(classes = Renewals.class)
+    static class Renewal extends Base {
+        @Test
+        void renews() throws Exception {
+            send(post("/renewal"));
+        }
+    }
+
+    static class WithoutContext {
+        @Test
+        void passes() {
+            assertThat(post("/renewal")).isNotNull();
+        }
+    }
+
+    static class WithoutDatabase {
+        @Test
+        void fails() {
+            throw new IllegalStateException("the database is missing");
+        }
+    }
+
     @ContextConfiguration(classes = Registry.class)
     static class Promotion extends Base {
         @Test

@@ -5,8 +5,8 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.suite.summary.JvmResults;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +32,9 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 @Tag("live")
 class RequestsModeTest {
+    /** The output of the latest run. */
+    private static final ByteArrayOutputStream CONSOLE = new ByteArrayOutputStream();
+
     @AfterEach
     void clearProperties() {
         List.of("school.url", "school.locks", "school.unstable", "school.changed", "sim.top", "sim.build")
@@ -48,7 +51,8 @@ class RequestsModeTest {
         }
         SummaryGeneratingListener results = new SummaryGeneratingListener();
         PrintStream out = System.out;
-        System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        CONSOLE.reset();
+        System.setOut(new PrintStream(CONSOLE, true, StandardCharsets.UTF_8));
         try {
             LauncherFactory.create().execute(request.build(), results);
         } finally {
@@ -57,6 +61,10 @@ class RequestsModeTest {
         return results.getSummary().getFailures().stream()
                 .map(failure -> failure.getException().getMessage())
                 .toList();
+    }
+
+    private static String console() {
+        return CONSOLE.toString(StandardCharsets.UTF_8);
     }
 
     private static String summary() throws IOException {
@@ -87,6 +95,10 @@ class RequestsModeTest {
                 .lines()
                 .toList();
         assertThat(summary().lines()).as("the finding in the README").containsSubsequence(shown);
+        String guide = Files.readString(Path.of("../../../docs/request-races.md"));
+        assertThat(summary())
+                .as("the finding in the guide")
+                .contains(find("(?s)( +Wrong data.*?)\n\n", guide).stripIndent());
 
         assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
                 .containsExactlyInAnyOrder(
@@ -171,6 +183,7 @@ class RequestsModeTest {
 
         assertThat(run(Examples.Points.class, "sim.accept=true")).isEmpty();
 
+        assertThat(console()).contains("accepted in ariadne-accepted.txt").doesNotContain("Added 0");
         assertThat(top.resolve("ariadne-accepted.txt"))
                 .content()
                 .containsPattern("(?m)^finding requests \\w{6}-\\w{4} ");
@@ -272,6 +285,37 @@ class RequestsModeTest {
                 .singleElement()
                 .asString()
                 .startsWith("The fix is not verified, because the same finding occurs.");
+    }
+
+    @Test
+    void verification_names_the_accepted_finding_that_remains(@TempDir Path top) {
+        System.setProperty("sim.top", top.toString());
+        String remaining = find(
+                "Finding ([\\w-]+),",
+                run(Examples.Enrolment.class, "sim.strict=true").get(0));
+        run(Examples.Enrolment.class, "sim.accept=true");
+        System.setProperty("school.changed", "true");
+        String report = run(Examples.Enrolment.class, "sim.strict=true").get(0);
+        System.clearProperty("school.changed");
+
+        assertThat(run(Examples.Enrolment.class, optionsOf("Verify", report))).isEmpty();
+        assertThat(console()).contains("is verified.", "still have accepted findings or questions: " + remaining + ".");
+    }
+
+    @Test
+    void injected_failure_does_not_look_like_a_client_that_has_disconnected() throws IOException {
+        assertThat(run(Examples.Renewal.class, "sim.strict=true")).isEmpty();
+
+        assertThat(summary()).contains("POST /renewal (1 of 1 call", "0 findings and 0 questions");
+    }
+
+    @Test
+    void summary_says_why_it_has_no_endpoint() throws IOException {
+        run(Examples.WithoutContext.class);
+        assertThat(summary()).contains("found no write endpoint", "select them with");
+
+        run(Examples.WithoutDatabase.class);
+        assertThat(summary()).contains("found no write endpoint. Make the tests above pass on a machine");
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Replays a finding of {@code -Dsim.all=requests}, or verifies its fix. A verification performs all experiments of the finding's call. */
 final class RequestReplay {
@@ -69,9 +70,22 @@ final class RequestReplay {
                     + call.endpoint() + " has not been checked. " + gap.get()));
         }
         Progress.print((verifies ? "The fix of " + id + " is verified. " : "The finding " + id + " does not occur. ")
-                + (verifies ? "All" : "The saved") + " experiments with " + call.endpoint()
-                + " leave the rows of a serial order.");
+                + describeExperiments(run));
         return new Verdict(Outcome.PASSED, true, "", null, null);
+    }
+
+    private String describeExperiments(ExploringRun run) {
+        String remaining = run.sightings().stream()
+                .filter(each -> each.call().equals(call))
+                .map(each -> each.anomaly().id().toString())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!remaining.isEmpty()) {
+            return "The experiments with " + call.endpoint() + " still have accepted findings or questions: "
+                    + remaining + ".";
+        }
+        return (verifies ? "All" : "The saved") + " experiments with " + call.endpoint()
+                + " leave the rows of a serial order.";
     }
 
     private ExploringRun perform() {

@@ -49,12 +49,12 @@ public final class AnomalyReport {
             omitted += participant.statements().size() - shown.size();
             for (Statement statement : shown) {
                 String text = SqlText.shorten(statement.sql(), SQL_LENGTH_MAX)
-                        + (statement.fails() ? "\nFAILS: connection reset" : "");
+                        + (statement.fails() ? "\nFAILS: connection lost" : "");
                 steps.add(new SideBySide.Step(statement.nanos() - start, isLeft, text, sourceOf(statement, code)));
             }
         }
         steps.sort(Comparator.comparingLong(SideBySide.Step::time));
-        table = new SideBySide("A", second, steps);
+        table = new SideBySide("A", requests.size() > 1 ? second : "no retry, because A has succeeded", steps);
         if (omitted > 0) {
             remarks.add("The table omits " + Quantities.count(omitted, "statement") + ".");
         }

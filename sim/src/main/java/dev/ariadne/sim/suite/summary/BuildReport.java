@@ -31,8 +31,11 @@ public final class BuildReport {
                 jvms.stream().flatMap(jvm -> jvm.tests().stream()).toList();
         AcceptedTests accepted = new AcceptedTests(top);
         if (accepts) {
-            acceptance =
-                    "Added " + Quantities.count(accepted.update(results), "test") + " to " + AcceptedTests.FILE + ".\n";
+            int added = accepted.update(results);
+            // The test JVMs save the findings of requests themselves, and the summary lists those findings.
+            if (added > 0 || !new RequestSummary(jvms).hasAcceptedFindings()) {
+                acceptance = "Added " + Quantities.count(added, "test") + " to " + AcceptedTests.FILE + ".\n";
+            }
         } else if (results.stream()
                 .anyMatch(result -> result.failsBuild() && result.outcome().canBeAccepted())) {
             acceptance =

@@ -54,6 +54,10 @@ final class RequestSummary {
         return isPresent;
     }
 
+    boolean hasAcceptedFindings() {
+        return !accepted.isEmpty();
+    }
+
     /** Returns whether the build has run in this mode without checking an endpoint. */
     boolean hasCheckedNothing() {
         return isPresent && endpoints.values().stream().noneMatch(Endpoint::isChecked);
@@ -117,8 +121,12 @@ final class RequestSummary {
 
     private String totals() {
         if (endpoints.isEmpty()) {
-            return "Ariadne found no write endpoint. This mode needs tests that start an application context with Spring MVC 6 or later,"
-                    + " and ariadne-sim-requests on their class path.";
+            return "Ariadne found no write endpoint. "
+                    + (uncheckedTests.isEmpty()
+                            ? "If your build excludes some tests, select them with -Dtest or their profile."
+                            : "Make the tests above pass on a machine, where a database must be embedded or in a container.")
+                    + " This mode needs tests that start an application context with Spring MVC 6 or later."
+                    + " Without Ariadne's plugin or script, it also needs the test dependency ariadne-sim-requests.";
         }
         long questions = findings.values().stream().filter(Finding::isQuestion).count();
         return "Ariadne checked "
