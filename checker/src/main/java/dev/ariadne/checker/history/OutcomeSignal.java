@@ -78,9 +78,9 @@ public enum OutcomeSignal {
     // These patterns find parts of such values.
     private static final Pattern LOST_RESPONSE = Pattern.compile("timed?out|deadline|unknown(?!key|desc)|maybe|eof"
             + "|indeterminate|ambiguous|unavailable|cancel|interrupt|reset|closed|brokenpipe|lost|disconnect"
-            + "|connection(loss|abort)");
+            + "|connection(loss|abort)|aborterror|request(was)?aborted");
     private static final Pattern ABSENCE = Pattern.compile("notfound|notexist|nosuch|norows");
-    private static final Pattern SERVER = Pattern.compile("leader|host|server|route|session");
+    private static final Pattern SERVER = Pattern.compile("leader|host|server|route|session|region|shard|partition");
     private static final Pattern TROUBLE = Pattern.compile(
             "^err|error|exception|fail(?!over)|abort|reject|timed?out|deadline|refused|denied|unavailable|(no|not|notthe|wrong)leader");
 

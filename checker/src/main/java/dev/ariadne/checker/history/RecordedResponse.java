@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -430,7 +431,8 @@ final class RecordedResponse {
                     success, text(success) + " contradicts " + text(denial) + "; remove the member that is wrong"));
         }
         if (!has(INDETERMINATE) && (has(MISSING_KEY) || has(MISMATCH))) {
-            return Outcome.OK;
+            Member other = errorBesideAmbiguousStatus();
+            return other == null ? Outcome.OK : resolve(other, "the result that the status states, or another error");
         }
         Member absence = signals.get(MISSING_SOMETHING);
         if (absence != null && !has(INDETERMINATE)) {
@@ -454,6 +456,21 @@ final class RecordedResponse {
                     + source.field("swapped") + " with the value true or false");
         }
         return outcome;
+    }
+
+    /**
+     * Returns an error message that may name another cause than a missing key or a false comparison, or null. A proxy
+     * without a route also returns 404, and a store also returns 409 for a locked key.
+     */
+    private @Nullable Member errorBesideAmbiguousStatus() {
+        String status =
+                text(Objects.requireNonNull(first(MISSING_KEY, MISMATCH))).replaceAll("\\D", "");
+        return membersWith(ERROR).stream()
+                .filter(error -> status.equals("404") || status.equals("409"))
+                .filter(error -> error.isStandard() && RawEvent.name(error.value) != null)
+                .filter(error -> !text(error).contains(status) && !UnknownMembers.isConflict(error.value))
+                .findFirst()
+                .orElse(null);
     }
 
     private Outcome resolve(Member ambiguous, String meanings) {

@@ -78,6 +78,7 @@ class RecordedOutcomesTest {
         put    | "failed":true                                     | FAIL
         put    | "result":"aborted"                                | FAIL
         put    | "status":429                                      | FAIL
+        put    | "status":"aborted","error":"AbortError"           | UNKNOWN
         get    | "result":"timeout"                                | UNKNOWN
         get    | "ok":false                                        | UNKNOWN
         get    | "error":"leader not found"                        | UNKNOWN
@@ -141,6 +142,8 @@ class RecordedOutcomesTest {
         cas    | "ok":true,"retried":false                         | true
         cas    | "result":"2"                                      | "2"
         cas    | "status":412                                      | false
+        cas    | "status":409,"error":"Conflict"                   | false
+        get    | "status":404,"error":"failed with status 404"     | nil
         """)
     void successful_operation_has_its_output(String function, String members, String output) {
         Operation operation = read(function, members);
@@ -175,6 +178,9 @@ class RecordedOutcomesTest {
         get    | "output":{"ok":false}                             | OK      | a missing key or an error
         get    | "error":"leader of key x not found"               | UNKNOWN | a missing key or an error
         get    | "error":"bucket not found"                        | UNKNOWN | a missing key or an error
+        get    | "error":"region for key x not found"              | UNKNOWN | a missing key or an error
+        get    | "status":404,"error":"no healthy backend"         | UNKNOWN | or another error
+        cas    | "status":409,"error":"the key is locked"          | UNKNOWN | or another error
         put    | "ok":true,"body":{"error":"boom"}                 | OK      | "body" = {"error" "boom"}
         get    | "error":"KeyError('preset')"                      | UNKNOWN | a missing key or an error
         get    | "error":"Keyspace ks does not exist"              | UNKNOWN | a missing key or an error
