@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The behaviour of a script in one run. The replay of a plan must send the same bytes as the release that saved the plan, and no other class knows
  * those releases.
  *
- * @param replacesCookies whether the {@code Cookie} header of a single request replaces the cookies of the session
+ * @param replacesCookies whether the {@code Cookie} header of a single request replaces the cookies of the session, unless the trials fail that way
  * @param sendsRestrictedHeaders whether the script sends headers that the JDK's client would reject, such as {@code Host}
  * @param escapesValues whether a body escapes its saved values
  * @param validatesJson whether malformed JSON can be a wrong response

@@ -34,6 +34,9 @@ final class HttpSession implements SessionValues {
     @Nullable
     CookieMode cookieMode;
 
+    /** Whether this is a trial in which the {@code Cookie} header of a request adds to the session's cookies. */
+    boolean triesMerging;
+
     private final SharedSession shared;
     private final Script script;
     private final String id;

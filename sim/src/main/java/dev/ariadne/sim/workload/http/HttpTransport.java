@@ -67,7 +67,8 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
                     || SimThread.simulate(() -> shared.adoptedOrigins.contains(current));
             URI scope = script.onInstance(uri, 0);
             List<String> cookies = session.cookiesFor(scope, mode, isTrusted);
-            Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, cookies));
+            boolean replaces = !cookies.isEmpty() && replacesCookies(request);
+            Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, cookies, replaces));
             if (shared.dialect.sendsRestrictedHeaders() && !current.equals(origin) && !script.isInstance(uri)) {
                 headers.remove("host");
             }
@@ -163,7 +164,17 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
         return builder.build();
     }
 
-    private Map<String, String> headersOf(ScriptRequest request, boolean isTrusted, List<String> pairs) {
+    /** Returns whether an explicit {@code Cookie} header replaces the cookies of the session, instead of adding to them. */
+    private boolean replacesCookies(ScriptRequest request) {
+        if (!shared.dialect.replacesCookies() || !request.hasCookieHeader()) {
+            return !shared.dialect.choosesCookies();
+        }
+        boolean isTrial = session.cookieMode != null;
+        return !(isTrial ? session.triesMerging : shared.defaults != null && shared.defaults.mergesCookies());
+    }
+
+    private Map<String, String> headersOf(
+            ScriptRequest request, boolean isTrusted, List<String> pairs, boolean replaces) {
         Placeholders values = session.placeholders();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         script.headers.forEach((name, value) -> {
@@ -179,8 +190,6 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
             String explicit = headers.remove("cookie");
             boolean expectsRejection =
                     !request.statuses.isEmpty() && request.statuses.stream().allMatch(status -> status >= 400);
-            boolean replaces =
-                    !shared.dialect.choosesCookies() || (shared.dialect.replacesCookies() && request.hasCookieHeader());
             if (explicit != null && (replaces || explicit.isEmpty() || expectsRejection)) {
                 headers.put("cookie", explicit);
             } else {
