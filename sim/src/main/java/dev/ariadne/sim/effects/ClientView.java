@@ -87,7 +87,9 @@ final class ClientView {
                 .toList();
         if (sameStatuses.isEmpty()) {
             // Another request can complete the work of a failed attempt, and then respond like a repetition.
-            Kind kind = operation.isRace && operation.tail.stream().allMatch(Attempt::isAcknowledged)
+            Kind kind = operation.isRace
+                            && operation.tail.stream().allMatch(Attempt::isAcknowledged)
+                            && matches.stream().allMatch(trial -> rejectsOneOf(successes, trial))
                     ? Kind.STATUSES_OF_RACE
                     : Kind.RESPONSE;
             return Optional.of(firstMismatch(kind, operation, successes, matches.get(0), this::hasStatus));
@@ -124,6 +126,11 @@ final class ClientView {
 
     private boolean hasStatus(Trial trial, Attempt attempt) {
         return trial.operation.copiesOf(attempt.step).stream().anyMatch(each -> each.result.equals(attempt.result));
+    }
+
+    /** Another status of success need not mislead a client. For example, two writes may both report that they have created their entity. */
+    private static boolean rejectsOneOf(List<Attempt> successes, Trial trial) {
+        return successes.stream().anyMatch(attempt -> successesOf(trial, attempt.step) == 0);
     }
 
     private static long successesOf(Trial trial, int step) {

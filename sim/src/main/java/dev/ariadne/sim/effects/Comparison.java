@@ -74,6 +74,10 @@ final class Comparison {
         wrongCommon = unexplained.wrong();
     }
 
+    Set<Column> wrongDates() {
+        return details.wrongDates;
+    }
+
     /** Returns whether waiting for the service cannot improve the verdict. */
     boolean isClean() {
         return findings.suspects.isEmpty() && excess.isEmpty() && wrongCommon.isEmpty();

@@ -52,9 +52,14 @@ final class Dates {
         }
     }
 
-    /** Returns whether the date in a column depends on the requests, as the end of a subscription does. */
+    /** Returns whether the date in a column depends only on the requests, as the end of a subscription does. */
     boolean isMovedByRequests(Column column) {
         return moving.contains(column);
+    }
+
+    /** Records that the dates in these columns also depend on the earlier operations, as the next free delivery day does. */
+    void noteDrift(Set<Column> columns) {
+        moving.removeAll(columns);
     }
 
     /** Returns the times in an operation's rows that differ from those of a trial with the same rows. */

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.effects;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.SetMultimap;
 import dev.ariadne.sim.effects.RowFindings.Mismatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the numbers that several rows have, although the {@link Numbering} requires unique numbers. */
 final class DuplicateNumbers {
@@ -17,6 +20,11 @@ final class DuplicateNumbers {
     private final Map<Numbering.Entry, Operation> firstOwners = new HashMap<>();
     private final List<Duplicate> duplicates = new ArrayList<>();
     private final Set<String> tablesOfAbandonedWrites = new HashSet<>();
+
+    /** The numbers of the operations that precede all faults, and those of the other operations. */
+    private final SetMultimap<Column, Numbering.Entry> early = HashMultimap.create();
+
+    private final SetMultimap<Column, Numbering.Entry> later = HashMultimap.create();
 
     /** @param first equals the other operation if two rows of one operation have the number */
     private record Duplicate(Numbering.Entry entry, Operation first, Operation second) {}
@@ -29,6 +37,7 @@ final class DuplicateNumbers {
     /** @param trials have the same rows as the operation. They show how many of those rows may share a number, as the items of an invoice do. */
     void collect(Operation operation, List<Snapshot.Owned> rows, List<Trial> trials) {
         ListMultimap<Column, Numbering.Entry> entries = entriesIn(rows);
+        (operation.isPriming ? early : later).putAll(entries);
         for (Column column : entries.keySet()) {
             int distinct = Set.copyOf(entries.get(column)).size();
             boolean hasTooFew = distinct < entries.get(column).size()
@@ -62,6 +71,11 @@ final class DuplicateNumbers {
     }
 
     void report(RowFindings findings) {
+        Set<Column> restarted = duplicates.stream()
+                .map(duplicate -> duplicate.entry.column())
+                .distinct()
+                .filter(this::hasRestarted)
+                .collect(Collectors.toCollection(HashSet::new));
         for (Duplicate duplicate : duplicates) {
             Column column = duplicate.entry.column();
             String other = duplicate.first.equals(duplicate.second) ? "another of its rows" : duplicate.first.id;
@@ -69,12 +83,20 @@ final class DuplicateNumbers {
                     duplicate.second,
                     column.asRow("a unique number"),
                     column.asRow(duplicate.entry.value() + ", like " + other));
-            if (mayBeHarmless(duplicate)) {
+            if (restarted.contains(column) || mayBeHarmless(duplicate)) {
                 findings.questions.add(Question.aboutDuplicate(specification, column, mismatch));
             } else {
                 findings.fail(mismatch);
             }
         }
+    }
+
+    /** Returns whether a fault has made a numbering begin again, as a new connection does with the numbers of its messages. */
+    private boolean hasRestarted(Column column) {
+        return disturbance != Disturbance.NONE
+                && early.containsKey(column)
+                && later.get(column).stream()
+                        .anyMatch(entry -> early.get(column).stream().allMatch(entry::precedes));
     }
 
     /** A number can also restart each day, be a running total, or name a batch of background work. */

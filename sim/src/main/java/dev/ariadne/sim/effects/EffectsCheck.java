@@ -1,6 +1,8 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Operation.Outcome;
@@ -26,6 +28,9 @@ public final class EffectsCheck {
     private final List<Operation> priming;
     private final Specification specification;
     private final ClientView clientView;
+
+    /** The operations that this check has added to those of the load. */
+    private final List<Operation> controls = new ArrayList<>();
 
     /** The common data and the number of events that precede this check, because its run has learned the effects itself. */
     private final Counts earlierCommon;
@@ -111,8 +116,7 @@ public final class EffectsCheck {
      * @param spare the simulated time that may be spent on data that is already right
      */
     public Result finish(List<Operation> ofLoad, Duration spare) {
-        List<Operation> operations =
-                Stream.concat(ofLoad.stream(), priming.stream()).toList();
+        List<Operation> operations = Lists.newArrayList(Iterables.concat(ofLoad, priming, controls));
         long idleEvents = (service.events() - earlierEvents) / IDLE_EVENTS_ONE_IN;
         retry(operations.stream()
                 .filter(each ->
@@ -139,7 +143,29 @@ public final class EffectsCheck {
                             .multipliedBy(4)
                             .plusSeconds(10));
         }
+        if (!comparison.wrongDates().isEmpty()) {
+            operations.add(findDriftingDates());
+            comparison = awaitCleanData(operations, Duration.ZERO);
+        }
         return resultOf(comparison, operations);
+    }
+
+    /** Runs and returns a further operation. It meets neither a fault nor a race, so only the earlier operations can have shifted its dates. */
+    private Operation findDriftingDates() {
+        Operation control = service.newOperation();
+        controls.add(control);
+        for (int step = 0; step < specification.settings.requests().size() && control.tail.isEmpty(); step++) {
+            service.advance(control, List.of(step));
+            awaitEffects();
+            Comparison comparison = new Comparison(
+                    specification, List.of(control), observer.snapshot(), earlierCommon, Disturbance.NONE);
+            specification.dates().noteDrift(comparison.wrongDates());
+        }
+        return control;
+    }
+
+    private void awaitEffects() {
+        service.idle(specification.learned.delay.multipliedBy(2).plus(specification.learned.commonWait));
     }
 
     /** Returns the questions about the databases that the test has not declared. The call must follow {@link #finish}. */
@@ -174,7 +200,7 @@ public final class EffectsCheck {
             if (service.advance(control, List.of(step)).isPresent()) {
                 return false;
             }
-            service.idle(specification.learned.delay.multipliedBy(2).plus(specification.learned.commonWait));
+            awaitEffects();
             if (!new Comparison(specification, List.of(control), observer.snapshot(), before, Disturbance.NONE)
                     .isClean()) {
                 return false;

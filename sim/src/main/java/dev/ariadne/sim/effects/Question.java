@@ -65,7 +65,7 @@ record Question(@Nullable Operation operation, int step, String claim, RowDiff d
                 Evidence.of(Evidence.Kind.TABLE, column.table())
                         .and(Evidence.Kind.COLUMN, column.name())
                         .and(Evidence.Kind.STATE, "duplicate"),
-                "This is harmless if the number names a batch, restarts each day or is a running total, and a bug if it must be unique.\n"
+                "This is harmless if the number names a batch, restarts with each day or session, or is a running total, and a bug if it must be unique.\n"
                         + remedyFor(place));
     }
 

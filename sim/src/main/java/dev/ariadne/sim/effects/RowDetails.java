@@ -2,7 +2,9 @@ package dev.ariadne.sim.effects;
 
 import dev.ariadne.sim.effects.RowFindings.Mismatch;
 import dev.ariadne.sim.effects.Specification.Effect;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Compares the references, the bookkeeping, the dates and the numbers of an operation whose masked rows equal those of an order. */
@@ -14,6 +16,9 @@ final class RowDetails {
     private final Warnings warnings;
     private final KeyGraph keys;
     final DuplicateNumbers duplicates;
+
+    /** The columns in which a date has caused a failure. */
+    final Set<Column> wrongDates = new HashSet<>();
 
     RowDetails(
             Specification specification,
@@ -76,11 +81,14 @@ final class RowDetails {
         }
     }
 
-    /** Background work may combine several changes of a row, so that it increments the row's version only once. */
+    /** Background work may combine several changes of a row, and racing copies of a request may share one write. Both increment a version only once. */
     private boolean lacksIncrement(Operation operation, Counts expected, Counts actual) {
+        boolean hasRacingCopies = operation.isRace
+                && operation.copiesOf(operation.tail.get(0).step).size() > 1;
         return new RowDiff(expected, actual)
                 .changes().stream()
                         .anyMatch(change -> !specification.learned.lateTables.contains(change.table())
+                                && !(hasRacingCopies && Vocabulary.isVersion(change.column()))
                                 && specification.states().lacksIncrement(change, actual, operation));
     }
 
@@ -103,6 +111,7 @@ final class RowDetails {
             Mismatch mismatch = new Mismatch(operation, shift.asRow(shift.expected()), shift.asRow(shift.actual()));
             if (dates.isMovedByRequests(shift.column()) && !specification.masks.isBookkeeping(shift.column())) {
                 findings.fail(mismatch);
+                wrongDates.add(shift.column());
             } else {
                 findings.ask(mismatch);
             }

@@ -47,11 +47,13 @@ enum Vocabulary {
     }
 
     static boolean isBookkeeping(String column) {
-        return BOOKKEEPING.matchesColumn(column)
-                || isUpdateTime(column)
-                || Streams.findLast(WORDS.omitEmptyStrings().splitToStream(column))
-                        .filter(VERSION::matches)
-                        .isPresent();
+        return BOOKKEEPING.matchesColumn(column) || isUpdateTime(column) || isVersion(column);
+    }
+
+    static boolean isVersion(String column) {
+        return Streams.findLast(WORDS.omitEmptyStrings().splitToStream(column))
+                .filter(VERSION::matches)
+                .isPresent();
     }
 
     /** Matches the time of a row's last update, but not that of one attribute, such as {@code password_updated_at}. */

@@ -284,6 +284,13 @@ class DoubtfulDataTest {
     }
 
     @Test
+    void numbers_may_begin_again_after_a_fault() {
+        assertThat(verdictOf(Disturbance.FAULTS, numbering("M-%d", 1, last -> 1)))
+                .isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.NONE, numbering("M-%d", 1, last -> 1))).isEqualTo(Verdict.FAILURE);
+    }
+
+    @Test
     void racing_copies_must_get_different_numbers() {
         assertThat(verdictOf(Disturbance.NONE, racing(numbering("%d", 1, last -> last))))
                 .isEqualTo(Verdict.FAILURE);
@@ -351,15 +358,26 @@ class DoubtfulDataTest {
         assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("seen"))).isEqualTo(Verdict.QUESTION);
     }
 
-    /** The second request sets a status and increments a counter, but it loses the increment if it is hit. */
+    @Test
+    void racing_copies_may_increment_a_version_only_once() {
+        assertThat(verdictOf(Disturbance.NONE, racing(counting("version", "seen"))))
+                .isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.FAULTS, counting("version", "new"))).isEqualTo(Verdict.FAILURE);
+    }
+
     private static Consumer<FakeService> countingAttempts(String status) {
+        return counting("attempts", status);
+    }
+
+    /** The second request sets a status and increments a counter, but it loses the increment if it is hit. */
+    private static Consumer<FakeService> counting(String column, String status) {
         return app -> {
             Map<String, Map<String, Object>> rows = new HashMap<>();
-            app.handle(id ->
-                    rows.computeIfAbsent(id, any -> app.insert("login", "name", id, "status", "new", "attempts", 0)));
+            app.handle(
+                    id -> rows.computeIfAbsent(id, any -> app.insert("login", "name", id, "status", "new", column, 0)));
             app.handle(id -> {
-                int attempts = (int) rows.get(id).get("attempts");
-                rows.get(id).putAll(Map.of("status", status, "attempts", app.isHit ? attempts : attempts + 1));
+                int count = (int) rows.get(id).get(column);
+                rows.get(id).putAll(Map.of("status", status, column, app.isHit ? count : count + 1));
             });
         };
     }
@@ -368,6 +386,20 @@ class DoubtfulDataTest {
     void race_fails_only_for_a_date_that_requests_move() {
         assertThat(verdictOf(Disturbance.NONE, racing(postponing(0)))).isEqualTo(Verdict.QUESTION);
         assertThat(verdictOf(Disturbance.NONE, racing(postponing(30)))).isEqualTo(Verdict.FAILURE);
+    }
+
+    @Test
+    void date_that_an_undisturbed_operation_shifts_too_is_a_question() {
+        assertThat(verdictOf(Disturbance.FAULTS, app -> {
+                    LocalDate[] free = {LocalDate.of(2026, 1, 2)};
+                    Map<String, Map<String, Object>> rows = new HashMap<>();
+                    app.handle(id -> rows.computeIfAbsent(id, any -> app.insert("parcel", "name", id, "due", free[0])));
+                    app.handle(id -> {
+                        rows.get(id).put("due", free[0].plusWeeks(1));
+                        free[0] = free[0].plusDays(app.isHit ? 1 : 0);
+                    });
+                }))
+                .isEqualTo(Verdict.QUESTION);
     }
 
     private static Consumer<FakeService> postponing(int usualDays) {
