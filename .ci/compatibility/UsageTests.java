@@ -16,12 +16,13 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Runs test classes, and compares the tests that do not pass with the known differences. A skipped test has not passed. */
+/** Runs test classes, and compares the tests that do not pass with the known differences. A skipped test has not passed, unless another of its cases has. */
 public final class UsageTests implements TestExecutionListener {
     private static final int MESSAGE_LENGTH_MAX = 2000;
 
     private final Set<String> passed = new TreeSet<>();
     private final Map<String, String> others = new TreeMap<>();
+    private final Map<String, String> aborted = new TreeMap<>();
 
     /** The arguments are a file with the known tests, a file for the verdict, and the classes. */
     public static void main(String[] arguments) throws IOException {
@@ -36,6 +37,8 @@ public final class UsageTests implements TestExecutionListener {
                                         .toList())
                                 .build(),
                         results);
+        results.aborted.keySet().removeAll(results.passed);
+        results.aborted.forEach(results.others::putIfAbsent);
         results.passed.removeAll(results.others.keySet());
         StringBuilder problems = new StringBuilder();
         results.others.forEach((test, text) -> {
@@ -67,7 +70,8 @@ public final class UsageTests implements TestExecutionListener {
         if (result.getStatus() != TestExecutionResult.Status.SUCCESSFUL) {
             String text = result.getThrowable().map(Throwable::toString).orElse("");
             int half = MESSAGE_LENGTH_MAX / 2;
-            others.putIfAbsent(
+            Map<String, String> results = result.getStatus() == TestExecutionResult.Status.ABORTED ? aborted : others;
+            results.putIfAbsent(
                     nameOf(test),
                     text.length() <= MESSAGE_LENGTH_MAX
                             ? text

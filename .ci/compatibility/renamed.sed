@@ -12,3 +12,4 @@ s/\.alarms\(\)\.newFinding\(/.alarms().verdict().newFinding(/
 s/\.alarms\(\)\.beStrict\(\)/.alarms().enter(dev.ariadne.sim.check.Policy.Mode.STRICT)/
 s/\bEpisodePlan\.KNOB\b/"episodes"/
 s/List\.of\(Kind\.BACKLOG, Kind\.UNTESTED_LIMIT, Kind\.SHARED_VARIABLE\)/List.<Kind>of()/
+s/(report\("correct", "progress=" \+ )file\)/\1Files.write(file, new byte[0]))/
