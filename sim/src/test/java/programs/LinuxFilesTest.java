@@ -42,10 +42,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Tag;
 
 /** The files of a machine behave like those of a small Linux host. */
-@Tag("live")
 class LinuxFilesTest {
     private final List<String> seen = new ArrayList<>();
 

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnMachine
@@ -38,7 +37,6 @@ class AsyncKvClientTest extends KvNodeFixture {
 
     private record Sent(NodeId to, KvRequest request, CompletableFuture<KvReply> reply) {}
 
-    @Tag("live")
     @Test
     void concurrent_operations_each_take_effect_once() throws Exception {
         startThree();

@@ -6,14 +6,12 @@ import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.sim.junit.OnMachine;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A new cluster reuses the addresses of an earlier one, and one node still has its directory from the earlier cluster.
  */
 @OnMachine
-@Tag("live")
 class LaterClusterTest extends KvNodeFixture {
     /** Afterwards, nodes 1 and 2 form a new cluster, and node 3 is down with a log of the earlier cluster. */
     private void beginAgainWithoutThree() throws Exception {

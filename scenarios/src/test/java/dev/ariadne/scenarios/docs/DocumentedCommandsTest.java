@@ -106,7 +106,6 @@ class DocumentedCommandsTest {
                 .containsIgnoringWhitespaces("action: FailIndex onExitCodes: operator: In values: " + codes);
     }
 
-    @Tag("live")
     @Test
     void every_documented_command_parses() throws IOException {
         CommandLine commandLine = Main.commandLine();

@@ -17,10 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.Tag;
 
 /** Checks the methods with which an operator observes, moves, backs up and recovers a cluster. */
-@Tag("live")
 class ReplicaOperationsTest {
     @SimTest(seeds = 1)
     void transfer_fails_if_another_node_than_its_target_is_elected(Sim sim) {
