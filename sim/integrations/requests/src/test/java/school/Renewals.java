@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A correct endpoint with two commits, which a retry completes. */
+/** An endpoint with two commits. A retry would complete it, but its error handler reports a success. */
 @RestController
 class Renewals {
     private final JdbcTemplate jdbc;
@@ -23,7 +23,7 @@ class Renewals {
         jdbc.update("update course set points = 5");
     }
 
-    /** Like Spring MVC 6.2.2, leaves the status at 200 if the message suggests that the client has disconnected. */
+    /** Like Spring MVC 6.2.2, mistakes a reset connection to the database for a client that has disconnected. */
     @ExceptionHandler
     ResponseEntity<Void> handle(DataAccessException e) {
         String message = String.valueOf(e.getMostSpecificCause().getMessage()).toLowerCase(Locale.ROOT);

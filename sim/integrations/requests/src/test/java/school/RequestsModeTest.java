@@ -303,10 +303,12 @@ class RequestsModeTest {
     }
 
     @Test
-    void injected_failure_does_not_look_like_a_client_that_has_disconnected() throws IOException {
-        assertThat(run(Examples.Renewal.class, "sim.strict=true")).isEmpty();
-
-        assertThat(summary()).contains("POST /renewal (1 of 1 call", "0 findings and 0 questions");
+    void report_says_that_a_request_which_hides_its_failure_is_not_retried() {
+        assertThat(run(Examples.Renewal.class, "sim.strict=true"))
+                .singleElement()
+                .asString()
+                .contains("A: POST /renewal returns 200", "no retry, because A has succeeded")
+                .doesNotContain("B, the retry");
     }
 
     @Test

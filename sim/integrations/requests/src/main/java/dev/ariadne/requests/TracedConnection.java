@@ -86,7 +86,7 @@ public final class TracedConnection {
         execution.isInStatement = true;
         try {
             if (execution.before(sql, writes, commits)) {
-                throw lostConnection();
+                throw connectionReset();
             }
             return call.proceed();
         } finally {
@@ -95,14 +95,12 @@ public final class TracedConnection {
     }
 
     /** A database rolls back the transaction of a connection that it has lost. */
-    private SQLException lostConnection() throws SQLException {
+    private SQLException connectionReset() throws SQLException {
         if (!real.getAutoCommit()) {
             real.rollback();
         }
         hasWritten = false;
-        // Spring MVC 6.2.2 mistakes the words "connection reset" for a client that has disconnected, and leaves the
-        // status at 200.
-        return new SQLException("The connection to the database is lost (injected by Ariadne)", "08006");
+        return new SQLException("Connection reset (injected by Ariadne)", "08006");
     }
 
     private static final class Invocation {

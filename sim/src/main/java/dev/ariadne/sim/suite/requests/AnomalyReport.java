@@ -49,7 +49,7 @@ public final class AnomalyReport {
             omitted += participant.statements().size() - shown.size();
             for (Statement statement : shown) {
                 String text = SqlText.shorten(statement.sql(), SQL_LENGTH_MAX)
-                        + (statement.fails() ? "\nFAILS: connection lost" : "");
+                        + (statement.fails() ? "\nFAILS: connection reset" : "");
                 steps.add(new SideBySide.Step(statement.nanos() - start, isLeft, text, sourceOf(statement, code)));
             }
         }
