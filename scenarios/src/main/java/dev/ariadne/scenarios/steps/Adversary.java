@@ -113,7 +113,9 @@ final class Adversary {
         usually(4, this::cut);
         usually(cluster.settings().sharesTime() ? 6 : 2, node -> depose(anyLeader(node)));
         usually(2, this::leaveBehind);
+        usually(1.5, node -> overwriteBySnapshot(anyLeader(node)));
         usually(1.5, this::endure);
+        usually(cluster.runsStore() ? 0.5 : 2, this::readAroundWrite);
         usually(2, node -> anyKind(node).ifPresent(kind -> hold(Verb.DELAY_KIND.of(kind, node.id))));
         usually(2, node -> hold(Verb.STALL_DISK.of(node.id)));
         usually(2, node -> hold(Verb.DELAY_RESULTS.of(node.id)));
@@ -124,6 +126,7 @@ final class Adversary {
         usually(0.3, node -> plan(Verb.CORRUPT_MESSAGES, node.id));
         usually(1, this::crash);
         usually(1, node -> plan(Verb.CRASH_IN_CALL, node.id, anyCrash(), 1 + draws.nextInt(1 << draws.nextInt(5))));
+        usually(0.5, this::crashInMetadataCall);
         usually(0.5, node -> plan(Verb.FAIL_CALL, pick(List.of("read", "write", "sync", "sync")), node.id));
         usually(0.3, node -> plan(Verb.SHORTEN_CALL, pick(List.of("read", "write")), node.id));
         usually(0.2, node -> plan(Verb.REPLACE, node.id));
@@ -309,9 +312,7 @@ final class Adversary {
     /** Has another node take over from a leader that cannot notice it. */
     private void depose(StepNode leader) {
         List<Integer> others = othersThan(leader);
-        List<Integer> voters = leader.isLeader()
-                ? others.stream().filter(id -> isVoter(id, leader)).toList()
-                : List.of();
+        List<Integer> voters = successorsOf(leader);
         if (voters.isEmpty() || !beginSequence()) {
             return;
         }
@@ -436,14 +437,78 @@ final class Adversary {
         StepNode behind = losesEntries ? follower : leader;
         Hold cut = hold(Verb.DROP.of(ahead.id, "->", behind.id));
         write(leader, 1 + draws.nextInt(4));
-        whenIdle.add(() -> plan(Verb.SNAPSHOT, ahead.id));
+        sendSnapshot(ahead, behind, () -> release(cut));
+    }
+
+    /** A deposed leader gets a snapshot that conflicts with its uncommitted tail. */
+    private void overwriteBySnapshot(StepNode leader) {
+        List<Integer> voters = successorsOf(leader);
+        if (voters.size() < 2 || !beginSequence()) {
+            return;
+        }
+        StepNode successor = cluster.node(pick(voters));
+        Hold isolation = hold(Verb.DROP.of(leader.id, "<->", othersThan(leader)));
+        write(leader, 2 + draws.nextInt(3));
+        whenIdle.add(() -> timeOut(successor));
+        write(successor, draws.nextInt(2));
+        sendSnapshot(successor, leader, () -> release(isolation));
+    }
+
+    /** Compacts a log and reconnects two nodes. A fault often interrupts the transfer or the installation of the snapshot. */
+    private void sendSnapshot(StepNode sender, StepNode receiver, Runnable reconnect) {
+        whenIdle.add(() -> plan(Verb.SNAPSHOT, sender.id));
+        int fault = draws.nextInt(6);
         whenIdle.add(() -> {
-            release(cut);
-            if (draws.nextInt(3) == 0) { // hits the installation of the snapshot
-                plan(Verb.CRASH_IN_CALL, behind.id, anyCrash(), 1 + draws.nextInt(30));
+            reconnect.run();
+            switch (fault) {
+                case 0 -> plan(Verb.CRASH_IN_CALL, receiver.id, anyCrash(), 1 + draws.nextInt(30));
+                case 1, 2 -> crashInMetadataCall(receiver);
+                case 3 -> hold(Verb.DELAY_KIND.of("SnapshotChunkResponse", sender.id));
+                default -> {}
             }
         });
         passHeartbeat();
+        if (fault == 3) {
+            disturbTransfer(sender, receiver);
+        }
+    }
+
+    /** Calls that change a directory are rare, but they separate the stages of an installation or a compaction. */
+    private void crashInMetadataCall(StepNode node) {
+        plan(Verb.CRASH_IN_METADATA_CALL, node.id, anyCrash(), 1 + draws.nextInt(5));
+    }
+
+    /** While a transfer waits after its first chunk, the receiver restarts, or the sender takes a newer snapshot. */
+    private void disturbTransfer(StepNode sender, StepNode receiver) {
+        if (draws.nextBoolean()) {
+            whenIdle.add(() -> plan(Verb.CRASH, receiver.id, anyCrash()));
+        } else {
+            write(sender, 1 + draws.nextInt(2));
+            whenIdle.add(() -> plan(Verb.SNAPSHOT, sender.id));
+            whenIdle.add(() -> plan(Verb.DISCONNECT, sender.id, receiver.id));
+        }
+        whenIdle.add(() -> List.copyOf(holds).forEach(this::release));
+        passHeartbeat();
+    }
+
+    /** Reads at a follower before and after a write, while the leader's messages to that follower are delayed. */
+    private void readAroundWrite(StepNode follower) {
+        StepNode leader = anyLeader(follower);
+        if (leader.id == follower.id || !beginSequence()) {
+            return;
+        }
+        Hold delay = hold(Verb.DELAY.of(leader.id, "->", follower.id));
+        whenIdle.add(() -> send(RequestKind.READ, follower));
+        write(leader, 1);
+        whenIdle.add(() -> send(RequestKind.READ, follower));
+        whenIdle.add(() -> release(delay));
+    }
+
+    /** Returns the other voters of a leader, or an empty list if the node is not a leader. */
+    private List<Integer> successorsOf(StepNode leader) {
+        return leader.isLeader()
+                ? othersThan(leader).stream().filter(id -> isVoter(id, leader)).toList()
+                : List.of();
     }
 
     private static boolean isVoter(int node, StepNode leader) {

@@ -85,7 +85,8 @@ final class MoveExecutor {
             case RESEND -> network.resend(move.word(0), move.number(1), move.number(2));
             case CORRUPT_MESSAGES -> network.corrupt(move.number(0), cluster.draws("steps.move"));
             case CRASH -> nodes(move).forEach(node -> node.crash(crash(move)));
-            case CRASH_IN_CALL -> node(move, 0).disk.crashInCall(move.number(2), crash(move));
+            case CRASH_IN_CALL -> node(move, 0).disk.crashInCall(null, move.number(2), crash(move));
+            case CRASH_IN_METADATA_CALL -> node(move, 0).disk.crashInCall(DiskCall.META, move.number(2), crash(move));
             case FAIL_CALL -> {
                 node(move, 1).mayMeetError = true;
                 node(move, 1).disk.failNext(call(move));

@@ -173,8 +173,9 @@ final class StepDisk implements Workers {
         return fills > 0;
     }
 
-    void crashInCall(int number, Crash kind) {
-        medium.faults().aim(null, world.now(), number, 0, at -> {
+    /** @param counted the kind of calls that count, or null for all kinds */
+    void crashInCall(@Nullable DiskCall counted, int number, Crash kind) {
+        medium.faults().aim(counted, world.now(), number, 0, at -> {
             throw new CrashInCall(kind);
         });
     }

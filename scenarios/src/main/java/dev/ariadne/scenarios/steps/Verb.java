@@ -50,6 +50,8 @@ enum Verb {
     CRASH("crash NODES by CRASH"),
     /** Crashes the node just before a disk call. Its next call has the number 1. */
     CRASH_IN_CALL("crash NODE by CRASH in disk call COUNT"),
+    /** Like the previous move, but counts only the calls on metadata, such as the creation or renaming of a file. */
+    CRASH_IN_METADATA_CALL("crash NODE by CRASH in metadata call COUNT"),
     FAIL_CALL("fail next CALL of NODE"),
     SHORTEN_CALL("shorten next TRANSFER of NODE"),
     /** Changes one byte of durable data. Like the next two moves, it has no effect if the cluster cannot spare the node. */
