@@ -82,7 +82,8 @@ record BugHunt(
 
     /** The corpus is too short for the optimizing compiler to pay off. */
     private static PlantedJvm shortLived(PlantedBug bug, Checkout checkout) throws IOException {
-        return new PlantedJvm(bug.name(), checkout.plant(bug), List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=400m"));
+        return new PlantedJvm(
+                bug.name(), checkout.plant(bug), List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=400m"));
     }
 
     private List<First> firsts(PlantedBug bug, Checkout checkout, WarmJvm warm) throws IOException {
