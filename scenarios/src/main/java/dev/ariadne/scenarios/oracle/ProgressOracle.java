@@ -28,7 +28,7 @@ final class ProgressOracle {
     }
 
     /** An acknowledgement from an earlier term that a leader is about to handle. */
-    private record Outdated(AppendEntriesResponse message, long term, long match) {}
+    private record Outdated(AppendEntriesResponse message, long term, long match, boolean isReconfigured) {}
 
     private final GlobalView view;
     private final Map<Integer, Known> byLeader = new TreeMap<>();
@@ -43,12 +43,17 @@ final class ProgressOracle {
     /** Discards the match indexes, because a member that is removed and added again starts from zero. */
     void configurationChanged(int node) {
         byLeader.remove(node);
+        // A late tick can apply the change in the same turn in which the leader ignores a stale response.
+        Outdated stale = outdated.get(node);
+        if (stale != null) {
+            outdated.put(node, new Outdated(stale.message(), stale.term(), stale.match(), true));
+        }
     }
 
     void receiving(int node, Message message) {
         NodeView seen = view.node(node);
         if (message instanceof AppendEntriesResponse m && seen.leads() && m.term() < seen.term) {
-            outdated.put(node, new Outdated(m, seen.term, match(node, m.from())));
+            outdated.put(node, new Outdated(m, seen.term, match(node, m.from()), false));
         }
     }
 
@@ -59,7 +64,7 @@ final class ProgressOracle {
         }
         NodeId peer = stale.message().from();
         view.require(
-                match(node, peer) == stale.match(),
+                match(node, peer) == stale.match() || (stale.isReconfigured() && match(node, peer) <= 0),
                 "Match",
                 node,
                 "leads term %s and sets the match index to %s for node %s after the stale response %s",
