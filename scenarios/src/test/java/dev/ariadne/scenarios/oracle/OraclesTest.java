@@ -9,6 +9,7 @@ import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.raft.core.Campaign;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.RaftEvent;
+import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
@@ -130,8 +131,23 @@ class OraclesTest {
 
     @Test
     void pre_vote_that_was_granted_before_the_election_may_leave_afterwards() {
-        oracles.sending(leader, new Message.RequestVoteResponse(self, peer, term, true, true));
+        int voter = (int) peer.value();
+        Message.RequestVote request =
+                new Message.RequestVote(self, peer, term + 1, EntryId.ZERO, Campaign.PRE_ELECTION);
+        oracles.event(voter, new RaftEvent.VoteJudged(request, true, EntryId.ZERO, self, term));
+        for (int node = 1; node <= 3; node++) {
+            oracles.receiving(voter, new Message.RequestVoteResponse(NodeId.of(node), peer, term + 1, false, true));
+        }
+        oracles.event(voter, new RaftEvent.RoleChanged(Role.LEADER, term + 1, peer));
+
+        oracles.sending(voter, new Message.RequestVoteResponse(peer, self, term + 1, true, true));
         assertThat(oracles.violation()).isNull();
+    }
+
+    @Test
+    void granted_pre_vote_needs_a_decision() {
+        oracles.sending(leader, new Message.RequestVoteResponse(self, peer, term + 1, true, true));
+        assertThat(oracles.violation().oracle()).isEqualTo("PreVote");
     }
 
     @Test
