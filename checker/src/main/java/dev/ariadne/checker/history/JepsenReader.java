@@ -174,7 +174,10 @@ public final class JepsenReader {
         JepsenReader reader = new JepsenReader(strict.events(), keyed, false);
         try {
             return new Readings.Strict(
-                    reader.recording(reader.source.read(reader.event)), strict.doubt(), strict.isProbable());
+                    reader.recording(reader.source.read(reader.event)),
+                    strict.doubt(),
+                    strict.addsSuccesses(),
+                    strict.isProbable());
         } catch (EdnException e) {
             return null;
         }

@@ -53,7 +53,7 @@ final class OperationRecords {
     static final List<String> AMBIGUOUS_OUTPUT = List.of("response", "reply", "resp", "res", "out");
 
     /** The events of the stricter reading, and the first ambiguity that distinguishes it. See {@link Readings}. */
-    record StrictEvents(EventSource events, String doubt, boolean isProbable) {}
+    record StrictEvents(EventSource events, String doubt, boolean addsSuccesses, boolean isProbable) {}
 
     /** The events of both readings. */
     record Events(EventSource usual, @Nullable StrictEvents strict) {}
@@ -131,7 +131,8 @@ final class OperationRecords {
         }
         EventSource usual = events(records, responses, outcomes);
         boolean lacksSuccess = lacksSuccess(responses, outcomes);
-        String doubt = null;
+        String possibleSuccess = null;
+        String possibleFailure = null;
         for (int i = 0; i < records.size(); i++) {
             RecordedResponse response = responses.get(i);
             String warning = response.warning(outcomes.get(i));
@@ -142,12 +143,19 @@ final class OperationRecords {
                     && response.mayHaveSucceeded(namesOfSuccess.get(response.function()))
                     && end(records.get(i), response) != null) {
                 outcomes.set(i, Outcome.OK);
-                doubt = doubt == null ? response.doubt() : doubt;
+                possibleSuccess = possibleSuccess == null ? response.doubt() : possibleSuccess;
+            } else if (response.mayHaveFailed()) {
+                outcomes.set(i, Outcome.FAIL);
+                possibleFailure = possibleFailure == null ? response.doubt() : possibleFailure;
             }
         }
+        boolean addsSuccesses = possibleSuccess != null;
+        String doubt = addsSuccesses ? possibleSuccess : possibleFailure;
+        if (doubt == null) {
+            return new Events(usual, null);
+        }
         return new Events(
-                usual,
-                doubt == null ? null : new StrictEvents(events(records, responses, outcomes), doubt, lacksSuccess));
+                usual, new StrictEvents(events(records, responses, outcomes), doubt, addsSuccesses, lacksSuccess));
     }
 
     /** Returns whether reads have returned written values, but none of those reads or no update counts as successful. */

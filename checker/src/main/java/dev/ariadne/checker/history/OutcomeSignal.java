@@ -66,6 +66,7 @@ public enum OutcomeSignal {
     private static final Pattern EFFECT_WORD =
             Pattern.compile("created|updated|stored|written|saved|deleted|swapped|found|hit");
     private static final Pattern FAILURE_WORD = Pattern.compile("fail|failed|abort|aborted|rejected|rolledback");
+    private static final Pattern CLIENT_FAILURE_WORD = Pattern.compile("abort|aborted|rejected");
     private static final Pattern ERROR_WORD = Pattern.compile("err|error|errored|exception|failure");
     private static final Pattern INDETERMINATE_WORD = Pattern.compile("info|invoke|unknown|indeterminate|maybe|pending"
             + "|ambiguous|uncertain|timeout|timedout|deadlineexceeded|unavailable|cancell?ed|interrupted|crashed");
@@ -147,6 +148,15 @@ public enum OutcomeSignal {
     static boolean isFailureFlag(String name) {
         String plain = NAME_DECORATION.matcher(name).replaceAll("");
         return is(FAILURE_WORD, plain) || is(INDETERMINATE_WORD, plain);
+    }
+
+    /**
+     * Returns whether a member states a failure with a word that may describe only the client. A client aborts a request
+     * that the server has already applied, and JavaScript rejects a promise after any error.
+     */
+    static boolean mayDescribeClient(String name, @Nullable Object value) {
+        return is(CLIENT_FAILURE_WORD, word(value))
+                || is(CLIENT_FAILURE_WORD, NAME_DECORATION.matcher(name).replaceAll(""));
     }
 
     /** Returns whether a member without a signal reads like a failure, by its value or by the name of a flag that is set. */

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the members are unclear or contradict each other, only the {@linkplain Member#isStandard standard members}
  * count, and the record gets a warning. An operation that then counts as successful constrains the history at least as
  * much as an indeterminate one would. An operation that counts as indeterminate can hide a violation, so it may need a
- * second reading as a success (see {@link Readings}). A record is rejected only if it evidently has its result in a
+ * second reading as a success or a failure (see {@link Readings}). A record is rejected only if it evidently has its result in a
  * member that the reader does not understand, which {@link UnknownMembers} decides.
  */
 final class RecordedResponse {
@@ -135,6 +135,7 @@ final class RecordedResponse {
     /** The reason why {@link #outcome} has used only the standard members. */
     private @Nullable Doubt doubt;
 
+    private boolean mayHaveFailed;
     private boolean hasEnvelope;
     private boolean hasOutputMember;
 
@@ -441,7 +442,7 @@ final class RecordedResponse {
         if (trouble != null) {
             Member error = first(INDETERMINATE, ERROR);
             if (error == null || (hadNoEffect() && !has(INDETERMINATE))) {
-                return Outcome.FAIL;
+                return outcomeOfFailure();
             }
             return standardOutcome() == Outcome.FAIL ? resolve(error, "that the response was lost") : Outcome.UNKNOWN;
         }
@@ -456,6 +457,18 @@ final class RecordedResponse {
                     + source.field("swapped") + " with the value true or false");
         }
         return outcome;
+    }
+
+    /** A read has no effect, so it does not matter whether the client or the server has ended it. */
+    private Outcome outcomeOfFailure() {
+        List<Member> failures = membersWith(FAILURE);
+        if ((isRead() && !function.equals("dequeue"))
+                || !failures.stream().allMatch(member -> OutcomeSignal.mayDescribeClient(member.name, member.value))) {
+            return Outcome.FAIL;
+        }
+        mayHaveFailed = true;
+        resolve(failures.get(0), "that it had no effect, or that only the client has given up");
+        return Outcome.UNKNOWN;
     }
 
     /**
@@ -516,11 +529,16 @@ final class RecordedResponse {
      * @param namesOfSuccess the members with which other operations of this function state their success
      */
     boolean mayHaveSucceeded(Set<String> namesOfSuccess) {
-        if (doubt == null) {
+        if (doubt == null || mayHaveFailed) {
             return false;
         }
         boolean mayBeNegative = has(MISSING_SOMETHING) || (hasFalseFlag() && (isCas() || observesKey()));
         return returnsWrittenValue() || !(mayBeNegative || namesOfSuccess.contains(doubt.member.name));
+    }
+
+    /** Returns whether an operation that counts as indeterminate has plausibly had no effect. */
+    boolean mayHaveFailed() {
+        return mayHaveFailed;
     }
 
     /** Returns whether a flag such as {@code ok} is false, and no other member states a success. */

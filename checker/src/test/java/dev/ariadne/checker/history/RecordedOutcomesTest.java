@@ -76,7 +76,9 @@ class RecordedOutcomesTest {
         put    | "status":"fail","error":""                        | FAIL
         put    | "type":"fail","error":"not the leader"            | FAIL
         put    | "failed":true                                     | FAIL
-        put    | "result":"aborted"                                | FAIL
+        put    | "result":"rolled_back"                            | FAIL
+        put    | "status":"fail","aborted":true                    | FAIL
+        get    | "status":"aborted"                                | FAIL
         put    | "status":429                                      | FAIL
         put    | "status":"aborted","error":"AbortError"           | UNKNOWN
         get    | "result":"timeout"                                | UNKNOWN
@@ -339,6 +341,17 @@ class RecordedOutcomesTest {
         assertThat(JepsenReader.parse("in", records, false).operations())
                 .extracting(Operation::outcome)
                 .containsExactly(Outcome.OK, Outcome.UNKNOWN, Outcome.OK, Outcome.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"status\":\"aborted\"", "\"result\":\"REJECTED\"", "\"is_aborted\":true"})
+    void aborted_write_is_indeterminate_but_may_have_failed(String member) {
+        Readings readings = readings(record("put", member));
+        assertThat(readings.usual().history().operations().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(readings.warning()).startsWith("in:2:1: ").contains("only the client has given up");
+        assertThat(readings.strict().recording().history().operations().get(0).outcome())
+                .isEqualTo(Outcome.FAIL);
+        assertThat(readings.strict().addsSuccesses()).isFalse();
     }
 
     @Test

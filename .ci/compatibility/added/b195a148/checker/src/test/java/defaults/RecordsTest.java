@@ -33,6 +33,16 @@ class RecordsTest {
     }
 
     @Test
+    void status_describes_only_the_request_or_the_promise_of_the_client() {
+        assertHolds("register", WRITE + """
+                {"client": 2, "op": "write", "input": 2, "status": "aborted", "call": 3, "return": 4}
+                {"client": 1, "op": "read", "output": 2, "call": 5, "return": 6}
+                {"client": 3, "op": "write", "input": 3, "status": "rejected", "error": "fetch failed", "call": 7, "return": 8}
+                {"client": 1, "op": "read", "output": 3, "call": 9, "return": 10}
+                """);
+    }
+
+    @Test
     void read_fails_because_a_node_lacks_something_other_than_the_key() {
         assertHolds("key-value", """
                 {"client": 1, "op": "put", "key": "a", "input": "1", "call": 1, "return": 2}

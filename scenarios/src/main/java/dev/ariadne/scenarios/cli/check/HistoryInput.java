@@ -73,7 +73,7 @@ record HistoryInput(@Nullable Boolean independent, boolean byTime, boolean isStr
             return readings
                     .usual(); // the model cannot have returned such results, so the operations have not succeeded
         }
-        if (other != usual && (usual == Decision.UNKNOWN || strict.isProbable())) {
+        if (other != usual && strict.addsSuccesses() && (usual == Decision.UNKNOWN || strict.isProbable())) {
             throw new AmbiguousHistoryException(
                     strict.doubt() + "; the verdict depends on whether such operations have succeeded");
         }
@@ -81,8 +81,8 @@ record HistoryInput(@Nullable Boolean independent, boolean byTime, boolean isStr
             return readings.usual();
         }
         List<String> remarks = new ArrayList<>(readings.usual().remarks());
-        remarks.add("warning: the history has a violation if the operations with unclear records have succeeded;"
-                + " --strict rejects such records");
+        remarks.add("warning: the history has a violation if the operations with unclear records have "
+                + (strict.addsSuccesses() ? "succeeded" : "failed") + "; --strict rejects such records");
         return new Recording(readings.usual().history(), remarks);
     }
 

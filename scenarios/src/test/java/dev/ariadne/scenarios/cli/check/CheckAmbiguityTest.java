@@ -43,6 +43,18 @@ class CheckAmbiguityTest extends CheckFixture {
         assertThat(err.toString()).startsWith(directory.resolve("history.edn") + ":2:1: ");
     }
 
+    @ParameterizedTest
+    @CsvSource({"aborted", "rejected"})
+    void write_that_its_client_has_abandoned_may_take_effect(String status) throws IOException {
+        String history = """
+                {"op":"write","value":1,"call":1,"return":2,"status":"%s"}
+                {"op":"read","value":1,"call":3,"return":4,"status":"ok"}
+                """.formatted(status);
+        assertThat(check(history, "--model register")).isZero();
+        assertThat(out.toString()).contains("history.edn:1:1: ", "if the operations with unclear records have failed");
+        assertThat(check(history, "--strict --model register")).isEqualTo(2);
+    }
+
     @Test
     void function_without_a_success_keeps_the_verdict() throws IOException {
         String history = """
