@@ -16,9 +16,13 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Runs test classes, and compares the tests that do not pass with the known differences. A skipped test has not passed, unless another of its cases has. */
+/** Runs test classes, and compares the tests that do not pass with the known differences. A skipped test has not passed. */
 public final class UsageTests implements TestExecutionListener {
     private static final int MESSAGE_LENGTH_MAX = 2000;
+
+    /** These tests skip some cases in their own releases too, so they pass if their other cases do. */
+    private static final Set<String> WITH_SKIPPED_CASES = Set.of(
+            "dev.ariadne.checker.transaction.isolation.RecordedTransactionsTest#the_strongest_model_that_holds_is_found");
 
     private final Set<String> passed = new TreeSet<>();
     private final Map<String, String> others = new TreeMap<>();
@@ -37,7 +41,7 @@ public final class UsageTests implements TestExecutionListener {
                                         .toList())
                                 .build(),
                         results);
-        results.aborted.keySet().removeAll(results.passed);
+        results.aborted.keySet().removeIf(test -> WITH_SKIPPED_CASES.contains(test) && results.passed.contains(test));
         results.aborted.forEach(results.others::putIfAbsent);
         results.passed.removeAll(results.others.keySet());
         StringBuilder problems = new StringBuilder();
