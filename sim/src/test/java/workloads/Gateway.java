@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -50,7 +51,7 @@ final class Gateway {
                     default -> "busy";
                 };
                 byte[] body = text.getBytes(UTF_8);
-                exchange.sendResponseHeaders(path.equals("/jobs") ? 200 : 503, body.length);
+                exchange.sendResponseHeaders(path.equals("/jobs") || path.equals("/count") ? 200 : 503, body.length);
                 exchange.getResponseBody().write(body);
             }
         });
@@ -70,6 +71,15 @@ final class Gateway {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Sends its request from the calling thread. */
+    private static void countWithoutPool() {
+        try (InputStream body = URI.create("http://server:8080/count").toURL().openStream()) {
+            body.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -96,10 +106,14 @@ final class Gateway {
     }
 
     private void retryOn(Executor executor, int attempts) {
-        if (attempts > 0) {
+        chain(executor, attempts, "/item");
+    }
+
+    private void chain(Executor executor, int requests, String path) {
+        if (requests > 0) {
             executor.execute(() -> {
-                get();
-                retryOn(executor, attempts - 1);
+                get(path);
+                chain(executor, requests - 1, path);
             });
         }
     }
@@ -142,6 +156,8 @@ final class Gateway {
             case "short delays" -> retryOn(task -> timer.schedule(task, 1, MILLISECONDS), REQUESTS);
             case "delayed executor" -> retryOn(CompletableFuture.delayedExecutor(1, MILLISECONDS), REQUESTS);
             case "new threads" -> retryOn(task -> new Thread(task).start(), REQUESTS);
+            case "successful chain" -> chain(timer, REQUESTS, "/count");
+            case "successful loop" -> timer.execute(() -> times(REQUESTS, Gateway::countWithoutPool));
             default -> sendCorrectly(mode);
         }
     }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -78,7 +79,13 @@ class RetryStormTest {
         reactToOutage(sim, "two loops");
     }
 
-    private static Sim run(String method, int mode) throws IOException {
+    static void forbiddenStorm(Sim sim) {
+        sim.failOn(GenericCheck.RETRY_STORM);
+        reactToOutage(
+                sim, List.of("pool", "successful loop", "successful chain").get((int) sim.pick("mode", 0, 2)));
+    }
+
+    private static Sim replay(String method, int mode) throws IOException {
         String plan = """
                 ariadne-plan 1
                 scenario sim
@@ -87,7 +94,11 @@ class RetryStormTest {
                 fault 500000000 pause node=1 for=2000000000
                 end
                 """;
-        Sim run = RUNS.plan(method, PlanText.read(plan.formatted(mode)));
+        return RUNS.plan(method, PlanText.read(plan.formatted(mode)));
+    }
+
+    private static Sim run(String method, int mode) throws IOException {
+        Sim run = replay(method, mode);
         assertThat(Runs.describe(run)).isEqualTo("passed");
         return run;
     }
@@ -123,6 +134,13 @@ class RetryStormTest {
     @FieldSource("CORRECT")
     void independent_or_paced_requests_are_not_a_storm(String mode) throws Exception {
         assertThat(warnings("correct", CORRECT.indexOf(mode))).isEmpty();
+    }
+
+    @Test
+    void only_a_storm_of_one_task_or_against_an_outage_fails_a_test_that_is_not_strict() throws Exception {
+        assertThat(Runs.describe(replay("forbiddenStorm", 0))).contains("app repeated a request");
+        assertThat(Runs.describe(replay("forbiddenStorm", 1))).contains("app repeated a request");
+        assertThat(warnings("forbiddenStorm", 2)).singleElement().asString().startsWith("RETRY_STORM");
     }
 
     /** The proxy's only thread sends one request for each client. Those requests are equal only after the pause. */

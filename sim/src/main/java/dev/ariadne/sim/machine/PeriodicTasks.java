@@ -109,6 +109,7 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
                 1,
                 text,
                 List.of(stack),
-                task.thrown);
+                task.thrown,
+                false);
     }
 }

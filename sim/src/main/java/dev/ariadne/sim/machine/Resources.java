@@ -143,7 +143,8 @@ public final class Resources {
                 machine.name() + " repeated a request, and got " + storm.attempts()
                         + " equal responses within one second",
                 storm.stack(),
-                null);
+                null,
+                storm.isDoubtful());
     }
 
     /** Warns about the sockets that a program has not closed although it has seen their connections end. This needs no workload and takes no time. */

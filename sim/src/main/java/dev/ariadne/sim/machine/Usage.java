@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param name identifies the resource in all runs and on all machines
  * @param target the peer and the route of repeated requests, or else an empty string
  * @param text states the amount for a report
+ * @param isDoubtful whether a correct program can have any amount of this activity
  */
 @Internal
 public record Usage(
@@ -19,7 +20,8 @@ public record Usage(
         long amount,
         String text,
         List<StackTraceElement> stack,
-        @Nullable Throwable cause) {
+        @Nullable Throwable cause,
+        boolean isDoubtful) {
     /** The things that faults can leave behind. */
     public enum Kind {
         THREADS,
@@ -36,6 +38,6 @@ public record Usage(
     }
 
     Usage(Kind kind, String name, long amount, String text, StackTraceElement... stack) {
-        this(kind, name, "", amount, text, List.of(stack), null);
+        this(kind, name, "", amount, text, List.of(stack), null, false);
     }
 }

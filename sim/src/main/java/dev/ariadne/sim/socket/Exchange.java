@@ -18,6 +18,9 @@ final class Exchange {
     /** The moment at which the process began to connect, or to send on an open connection. */
     final Moment start;
 
+    /** Identifies the sending thread and, in a scheduled executor, the execution of its task. */
+    final long task;
+
     private String opening = "";
     private String operation = "";
     private long request;
@@ -32,8 +35,9 @@ final class Exchange {
     /** A time of the process's clock, and the process's work up to that time. */
     record Moment(long nanos, WorkCounter.Counts work) {}
 
-    Exchange(Moment start) {
+    Exchange(Moment start, long task) {
         this.start = start;
+        this.task = task;
         end = start;
     }
 
@@ -73,6 +77,10 @@ final class Exchange {
 
     boolean hasRequest() {
         return !opening.isEmpty();
+    }
+
+    boolean reportsOutage() {
+        return outageStatus != 0;
     }
 
     Moment end() {

@@ -74,6 +74,7 @@ class ResourcesTest {
     /** Nothing distinguishes these requests from retries that reschedule themselves, so later versions warn. */
     @SimTest(seeds = 2, sweep = false)
     void chain_of_tasks_sends_the_postponed_increments(Sim sim) {
+        sim.failOn(GenericCheck.RETRY_STORM);
         runMeter(sim, "chain");
     }
 

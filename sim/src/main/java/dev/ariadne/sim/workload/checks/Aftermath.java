@@ -314,6 +314,8 @@ public final class Aftermath implements LoadCheck {
             alarm = Evidence.of(Evidence.Kind.REQUEST, usage.name() + " to " + Resources.withoutNumbers(usage.target()))
                     .attachTo(alarm);
         }
-        harness.alarms().report(new Observation.OfCheck(check, alarm, Observation.Certainty.INDEPENDENT));
+        Observation.Certainty certainty =
+                usage.isDoubtful() ? Observation.Certainty.DOUBTFUL : Observation.Certainty.INDEPENDENT;
+        harness.alarms().report(new Observation.OfCheck(check, alarm, certainty));
     }
 }
