@@ -102,6 +102,22 @@ final class FixVerification {
         this.declared = declared;
     }
 
+    /** Returns the whole search if a shortened one has exercised too little. For example, only a late seed may reach the line of a scripted fault. */
+    private SeedBatch sufficientBatch() {
+        requireTime();
+        int omittedBefore = omitted.size();
+        SeedBatch batch = newBatch();
+        if (omitted.size() == omittedBefore
+                || firstObjection(batch).isPresent()
+                || batch.outcome().gap(/* mustReachAll= */ false) == null) {
+            return batch;
+        }
+        requireTime();
+        omitted.subList(omittedBefore, omitted.size()).clear();
+        size = VerificationSize.FULL;
+        return newBatch();
+    }
+
     private SeedBatch newBatch() {
         long all = Math.max(declared.seeds(), 2 * number(Knob.SAVED_BATCH_RUNS));
         // A regression seed can be one of these seeds, but does not count towards the minimum of a sweep.
@@ -197,7 +213,7 @@ final class FixVerification {
         tryOtherChoices();
         tryRepetitions(ofRenewed);
         tryNewSeeds();
-        SeedBatch batch = newBatch();
+        SeedBatch batch = sufficientBatch();
         trySearch(batch);
         if (!batch.outcome().omissions.isEmpty()) {
             throw unverified(
@@ -249,15 +265,18 @@ final class FixVerification {
         }
     }
 
-    private void trySearch(SeedBatch batch) {
-        requireTime();
-        String ifFailed = "the plan passes, but the test's usual search fails";
+    /** Runs the search if necessary, and returns the finding that contradicts the fix. */
+    private Optional<Finding> firstObjection(SeedBatch batch) {
         List<Finding> all = batch.outcome().findings.all();
-        Finding found = Stream.concat(
+        return Stream.concat(
                         all.stream().filter(each -> each.severity != Severity.ACCEPTED && mayBeSameBug(each.first)),
                         batch.failures().stream())
-                .findFirst()
-                .orElse(null);
+                .findFirst();
+    }
+
+    private void trySearch(SeedBatch batch) {
+        String ifFailed = "the plan passes, but the test's usual search fails";
+        Finding found = firstObjection(batch).orElse(null);
         if (found != null) {
             SimFailure report = batch.failures().contains(found)
                     ? batch.diagnose(found)
