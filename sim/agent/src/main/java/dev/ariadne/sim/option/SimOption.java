@@ -135,7 +135,7 @@ public enum SimOption {
             NUMBER,
             SCHEDULE,
             "16 0",
-            "Sets the longest hold of a thread. The default is 16 ms, but 2 ms with `-Dsim.all`, and 0 in `fast` and `faults`."),
+            "Sets the longest hold of a thread. The default is 16 ms, but 2 ms with `-Dsim.all`, and 0 in `fast`, `faults` and `requests`."),
     FIELDS("sim.fields", FLAG, SCHEDULE, "", "Lets threads switch at every field access, even in libraries."),
     DATA_RACES(
             "sim.dataRaces",
@@ -193,7 +193,7 @@ public enum SimOption {
             FLAG,
             SIM_TEST,
             "false",
-            "With `false`, no run has [variations](what-is-simulated.md#variations). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#varied-runs) to `fast` and `faults`."),
+            "With `false`, no run has [variations](what-is-simulated.md#variations). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#varied-runs) to `fast`, `faults` and `requests`."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
     GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search-reference.md#guided-search) on."),
     CORPUS(
