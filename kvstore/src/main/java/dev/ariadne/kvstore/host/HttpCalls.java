@@ -105,10 +105,13 @@ public final class HttpCalls implements Calls, AsyncCalls {
     /**
      * Creates a transport to servers with fixed addresses.
      *
-     * @throws IllegalArgumentException if the access uses TLS and a host name has an underscore
+     * @throws IllegalArgumentException if the access uses TLS and every host name has an underscore
      */
     public static HttpCalls to(Map<NodeId, Address> servers, Access access) {
-        servers.values().stream().filter(Objects::nonNull).forEach(server -> HostNames.check(server, access));
+        // A client may never contact some of the servers, so one usable address is enough.
+        if (servers.values().stream().filter(Objects::nonNull).allMatch(HostNames::needsLookup)) {
+            servers.values().stream().filter(Objects::nonNull).forEach(server -> HostNames.check(server, access));
+        }
         return new HttpCalls(new TreeMap<>(servers)::get, access);
     }
 
