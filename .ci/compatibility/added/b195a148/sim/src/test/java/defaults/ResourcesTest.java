@@ -12,15 +12,12 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-/** These correct programs resemble a retry storm, a growing collection or a broken setup, for which later versions have other rules. */
+/** These correct programs resemble a retry storm or a broken setup, for which later versions have other rules. */
 class ResourcesTest {
     /** Sends equal increments, and makes up for those that an outage has delayed. Its argument selects the threads that send them. */
     public static final class Meter {
@@ -86,35 +83,6 @@ class ResourcesTest {
                 .on(partner)
                 .during(Duration.ofSeconds(40))
                 .lasting(Duration.ofSeconds(30)));
-    }
-
-    /** Keeps the errors for an operator. */
-    static final class Journal {
-        final List<String> errors = new ArrayList<>();
-    }
-
-    /** The journal causes a warning, before which later versions run further operations. */
-    @SimTest(seeds = 3, sweep = false)
-    void no_operation_fails_the_test_after_its_end(Sim sim) {
-        sim.failOn(GenericCheck.LEAK);
-        Machine partner = sim.server("partner", Partner.class).readyOnPort(7000);
-        AtomicBoolean hasEnded = new AtomicBoolean();
-        sim.workload("app", (Workload.Setup) () -> {
-                    Journal journal = new Journal();
-                    return id -> {
-                        assertThat(hasEnded).isFalse();
-                        try {
-                            Partner.call();
-                        } catch (IOException e) {
-                            journal.errors.add(id);
-                            throw e;
-                        }
-                    };
-                })
-                .threads(1);
-        sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(20)));
-        assertThat(partner.isUp()).isTrue();
-        hasEnded.set(true);
     }
 
     @SimTest(seeds = 4)

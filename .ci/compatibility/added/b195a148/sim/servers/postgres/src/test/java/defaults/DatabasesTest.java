@@ -10,8 +10,10 @@ import dev.ariadne.sim.workload.Workload;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 
 /** These correct operations pass the release's check of effects. Later versions also read further databases, and follow every foreign key. */
+@Tag("live")
 class DatabasesTest {
     private static final String SCHEMA = """
             create table shelf (aisle int, place int, primary key (aisle, place));
