@@ -97,6 +97,10 @@ public final class ProductionRun implements CheckedWorkload.Phases {
             Situation.parse(timed.operation()).perform(cluster);
             cluster.load.use(Intensity.LIGHT);
         }
+        if (cluster.now() == 0) {
+            // Shrinking can remove all faults and situations, and no machine has booted then.
+            cluster.leader();
+        }
     }
 
     @Override
