@@ -54,7 +54,8 @@ class ScenarioTest {
 
     @TestFactory
     Stream<DynamicTest> short_reigns() {
-        return BATCHES.of(Scenario.SHORT_REIGNS, CORPUS, 11); // Seed 11 finds pre-votes of an earlier round.
+        // Seed 11 has pre-votes of an earlier round. In seed 51, the term changes while a node installs a snapshot.
+        return BATCHES.of(Scenario.SHORT_REIGNS, CORPUS, 11, 51);
     }
 
     @TestFactory
