@@ -8,7 +8,7 @@ import java.util.Objects;
 
 /** Formats the results of planted bugs for the terminal and for the documentation. */
 final class BugTable {
-    private static final String ROW = "%-34s %-12s %-13s %6s %7s %7s %-20s %s%n";
+    private static final String ROW = "%-48s %-12s %-18s %6s %7s %7s %-20s %s%n";
 
     private BugTable() {}
 

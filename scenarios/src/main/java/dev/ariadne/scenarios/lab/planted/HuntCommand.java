@@ -61,7 +61,9 @@ public final class HuntCommand extends BaseCommand implements Callable<Integer> 
                     run.failure() != null && !ignored.contains(run.violation().check());
             cpuMicros[0] += new ScenarioStatistics(run.counts()).get(Count.CPU_MICROS);
             if (isFailure) {
-                first[0] = new First(run.seed() - before, run.violation().check(), 1 + cpuMicros[0] / 1_000);
+                // A run on machines does not measure its CPU time, and the table shows 0 as unknown.
+                long cpuMillis = (cpuMicros[0] + 999) / 1_000;
+                first[0] = new First(run.seed() - before, run.violation().check(), cpuMillis);
             }
             progress.done(isFailure ? 1 : 0);
             return !isFailure;
