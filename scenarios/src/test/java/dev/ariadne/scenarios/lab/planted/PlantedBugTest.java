@@ -139,7 +139,9 @@ class PlantedBugTest {
                         .skip(1)
                         .map(line -> line.substring(0, line.indexOf('\t'))))
                 .hasSizeGreaterThan(100)
-                .allSatisfy(bug -> assertThat(bugs.resolve(bug + ".patch")).exists());
+                .allSatisfy(bug -> assertThat(List.of(bugs, bugs.resolve("benign"), bugs.resolve("leaks")))
+                        .anySatisfy(folder ->
+                                assertThat(folder.resolve(bug + ".patch")).exists()));
     }
 
     @Test
