@@ -134,6 +134,9 @@ final class FixVerification {
         if (omitsDenseRuns) {
             omitted.add("any dense runs, because the failure needs a fault");
         }
+        if (seeds == all) {
+            runner.forgetWarmUp(); // otherwise, the test could fail in a run that this search lacks
+        }
         return new SeedBatch(
                 runner,
                 omitsDenseRuns ? options.withDefault(SimOption.DENSE, "false") : options,

@@ -193,6 +193,9 @@ public abstract class Runner {
     public void warmUp(
             RunSpec first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {}
 
+    /** Makes the next search begin with its warm-up, even if other runs have preceded it. That run affects which runs follow. */
+    public void forgetWarmUp() {}
+
     public TestRules rules() {
         return TestRules.DEFAULT;
     }

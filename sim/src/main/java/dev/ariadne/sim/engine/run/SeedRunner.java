@@ -165,6 +165,11 @@ public final class SeedRunner extends Runner {
         }
     }
 
+    @Override
+    public void forgetWarmUp() {
+        isWarm = false;
+    }
+
     void warmUpWith(EarlyReference early, RunSpec first, Trace trace, Consumer<RunResult> listener) {
         earlyReference = early;
         try {
