@@ -126,6 +126,17 @@
       <version>7.0.5</version>
     </dependency>
     <dependency>
+      <!-- ariadne-sim-requests overrides a method that Spring 7 has removed. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-webmvc</artifactId>
+      <version>6.2.18</version>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <version>6.0.0</version>
+    </dependency>
+    <dependency>
       <groupId>org.mongodb</groupId>
       <artifactId>bson</artifactId>
       <version>5.15.0</version>
