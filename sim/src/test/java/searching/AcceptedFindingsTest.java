@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.google.common.collect.ObjectArrays;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("live")
 class AcceptedFindingsTest {
     private static final String BUGS = "gate.bugs";
+    private static final int SLOW_SEED = 500;
     private static final Launches SAMPLES = new Launches(Samples.class);
 
     @TempDir
@@ -79,6 +81,9 @@ class AcceptedFindingsTest {
 
         @SimTest(seeds = 3, strict = true)
         void operations(Sim sim) {
+            if (bugs.contains("slow") && sim.seed() == SLOW_SEED) {
+                Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
+            }
             sim.workload("app", this::operate).threads(1);
             if (bugs.contains("NullPointer") && sim.seed() == 2) {
                 sim.client("logger", Samples::logError);
@@ -249,5 +254,18 @@ class AcceptedFindingsTest {
                 .asString()
                 .contains("the time ran out");
         assertThat(job("operations", "lose", verify)).isEmpty();
+    }
+
+    @Test
+    void verification_blames_the_deadline_if_its_only_seed_has_ended_at_an_accepted_finding() {
+        String verify = "verify="
+                + Launches.find(
+                        "-Dsim.verify=([^\\s']+)", job("operations", "repeat").get(0));
+        assertThat(job("operations", "lose", "accept=true")).isEmpty();
+
+        assertThat(job("operations", "slow lose", verify, "seeds=" + SLOW_SEED + "..1000000", "time=1s"))
+                .singleElement()
+                .asString()
+                .startsWith("The fix is not verified: the time ran out");
     }
 }

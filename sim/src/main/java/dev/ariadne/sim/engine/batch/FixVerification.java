@@ -297,8 +297,15 @@ final class FixVerification {
         try {
             batch.check();
         } catch (SimFailure failure) {
-            throw failure.withLine(0, NOT_VERIFIED + ifFailed + ".");
+            throw lacksTime(batch) ? unverified(OUT_OF_TIME) : failure.withLine(0, NOT_VERIFIED + ifFailed + ".");
         }
+    }
+
+    /** Returns whether the deadline has ended the search before it had exercised enough. The complete search might then pass. */
+    private boolean lacksTime(SeedBatch batch) {
+        return searchTime.isUp()
+                && !batch.outcome().omissions.isEmpty()
+                && batch.outcome().gap(batch.settings.reachAll()) != null;
     }
 
     /** A partial fix can change the evidence, but a question counts only if the plan names it. If the plan names no finding, any failed run may show its bug. */
