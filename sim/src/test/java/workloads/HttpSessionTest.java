@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.workload.HttpScript;
 import dev.ariadne.sim.workload.HttpScript.Cookies;
 import java.net.URI;
@@ -119,21 +116,6 @@ class HttpSessionTest {
         sim.run();
     }
 
-    static void hostHeader(Sim sim) {
-        assertAllSucceed(
-                sim,
-                script().header("Host", "tenant.example").get("/header?Host").expect("tenant"));
-    }
-
-    @Test
-    void plan_of_version_06_keeps_the_restrictions_of_the_jdk() {
-        Plan plan = RUNS.seed("hostHeader", 1).plan();
-        assertThat(Runs.describe(RUNS.plan("hostHeader", plan))).isEqualTo("passed");
-
-        Plan older = plan.withKnobs(Maps.filterKeys(plan.knobs(), knob -> !knob.equals("workload.restricted-headers")));
-        assertThat(Runs.describe(RUNS.plan("hostHeader", older))).contains("restricted header name");
-    }
-
     @SimTest(seeds = 1)
     void scoped_cookies_keep_their_values_and_merge_with_a_header(Sim sim) {
         assertAllSucceed(
@@ -151,28 +133,46 @@ class HttpSessionTest {
                         .expect("cookie[]"));
     }
 
-    static void explicitCookies(Sim sim) {
+    @SimTest(seeds = 1)
+    void cookie_header_adds_to_the_session_unless_it_is_empty(Sim sim) {
         assertAllSucceed(
                 sim,
                 script().post("/set", "a=1")
                         .get("/echo")
                         .withHeader("Cookie", "b=2")
-                        .expect("cookie[b=2]"),
+                        .expect("cookie[b=2; a=1]")
+                        .get("/echo")
+                        .withHeader("Cookie", "")
+                        .expect("cookie[]")
+                        .afterRecovery()
+                        .get("/echo")
+                        .withHeader("Cookie", "a=2")
+                        .expect("cookie[a=2]"),
                 script().header("Cookie", "b=2")
                         .post("/set", "a=1")
                         .get("/echo")
-                        .expect("cookie[b=2; a=1]"));
+                        .expect("cookie[b=2; a=1]"),
+                script().cookies(Cookies.NONE)
+                        .post("/set", "a=1")
+                        .get("/echo")
+                        .withHeader("Cookie", "b=2")
+                        .expect("cookie[b=2]"));
+    }
+
+    static void cookieHeaderThatExpectsARejection(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/login", "me")
+                        .post("/orders", "{}")
+                        .expect("/thanks")
+                        .get("/me")
+                        .withHeader("Cookie", "x=0")
+                        .expectStatus(401));
     }
 
     @Test
-    void cookie_header_of_one_request_replaces_the_session_except_in_a_plan_of_version_06() {
-        Sim run = RUNS.seed("explicitCookies", 1);
-        assertThat(Runs.describe(run)).isEqualTo("passed");
-        assertThat(Runs.describe(RUNS.plan("explicitCookies", run.plan()))).isEqualTo("passed");
-
-        Plan older = run.plan()
-                .withKnobs(Maps.filterKeys(run.plan().knobs(), knob -> !knob.equals("workload.replaced-cookies")));
-        assertThat(Runs.describe(RUNS.plan("explicitCookies", older))).contains("cookie[b=2; a=1]");
+    void expected_status_does_not_change_the_meaning_of_a_cookie_header() {
+        assertThat(RUNS.failure("cookieHeaderThatExpectsARejection")).contains("GET /me returned 200");
     }
 
     @SimTest(seeds = 1)
@@ -193,34 +193,6 @@ class HttpSessionTest {
                         .afterRecovery()
                         .get("/bearer"),
                 script().post("/login", "me").asLogin().post("/orders", "{}").expect("/thanks"));
-    }
-
-    static void cookieOrRedirectIsNeeded(Sim sim) {
-        start(sim, script().post("/set", "a=1").get("/echo").expect("a=1"), script().get("/status/302?/echo"));
-        sim.run();
-    }
-
-    static void cookieIsUnwanted(Sim sim) {
-        start(sim, script().post("/set", "a=1").get("/echo").expect("cookie[]"));
-        sim.run();
-    }
-
-    @Test
-    void plan_of_an_earlier_release_sends_the_cookies_of_that_release() throws Exception {
-        Plan plan = PlanText.read("""
-                ariadne-plan 1
-                scenario sim
-                seed 1
-                knob scheduling random
-                fault 1000000000 reset one=1 other=3
-                end
-                """);
-        assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan))).isEqualTo("passed");
-        assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan.withKnob("saved.unused", "none"))))
-                .contains("cookie[a=1]");
-        assertThat(Runs.describe(RUNS.plan("cookieOrRedirectIsNeeded", plan))).isEqualTo("passed");
-        assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan.withKnob("light-load", "true"))))
-                .contains("cookie[a=1]");
     }
 
     static void failedSetup(Sim sim) {
@@ -266,26 +238,13 @@ class HttpSessionTest {
                         .expect("Sign in"));
     }
 
-    @SimTest(seeds = 1, strict = true)
-    void literal_name_is_sent_even_if_the_service_would_accept_a_value(Sim sim) {
-        assertAllSucceed(
-                sim,
-                script().get("/echo")
-                        .afterRecovery()
-                        .post("/mirror", "[\"{word}\"]")
-                        .expect("word"));
-    }
-
     @SimTest(seeds = 1)
-    void braces_of_queries_and_templates_stay_literal(Sim sim) {
+    void uuid_and_word_are_placeholders_unless_they_contain_spaces(Sim sim) {
         assertAllSucceed(
                 sim,
-                script().post("/mirror", "{\"query\": \"{user{uuid}}\"}").expect("uuid"),
-                script().post("/render", "Hello {word}").expect("Hello Ada"),
-                script().post("/render", "[\"{word}\"]").expect("Ada"),
-                script().usingAllPlaceholders()
-                        .post("/mirror", "[\"{uuid}\", \"{word}@a.org\"]")
-                        .expectCount("{", 0));
+                script().post("/mirror", "[\"{uuid}\", \"{word}@a.org\"]").expectCount("{", 0),
+                script().header("Key", "{uuid}").get("/header?Key").expectCount("{", 0),
+                script().post("/mirror", "{\"query\": \"{ user { uuid } }\"}").expect("{ user { uuid } }"));
     }
 
     @SimTest(seeds = 1)
@@ -300,19 +259,7 @@ class HttpSessionTest {
 
     @SimTest(seeds = 1, strict = true)
     void json_may_have_a_prefix_or_be_inside_a_string(Sim sim) {
-        assertAllSucceed(sim, script().post("/mirror", ")]}'\n[\"{ }\"]").expectJson("/0", "{ }"));
-    }
-
-    @SimTest(seeds = 1)
-    void request_that_expects_a_rejection_sends_only_its_explicit_cookie(Sim sim) {
-        assertAllSucceed(
-                sim,
-                script().post("/login", "me")
-                        .post("/orders", "{}")
-                        .expect("/thanks")
-                        .get("/me")
-                        .withHeader("Cookie", "x=0")
-                        .expectStatus(401));
+        assertAllSucceed(sim, script().post("/mirror", ")]}'\n[\"{ }\"]").expectJson("/0", "\"{ }\""));
     }
 
     @SimTest(seeds = 1)

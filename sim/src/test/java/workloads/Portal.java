@@ -59,7 +59,6 @@ public final class Portal {
             case "/header" ->
                 reply(exchange, 200, name + " " + exchange.getRequestHeaders().get(query) + body);
             case "/mirror" -> reply(exchange, 200, body);
-            case "/render" -> reply(exchange, 200, body.replace("{word}", "Ada"));
             case "/unique" -> reply(exchange, expiries.put(body, now) == null ? 201 : 303, "", "Location", "/list");
             case "/catalog" -> reply(exchange, now < readyAt ? 302 : 200, "book", "Location", "/maintenance");
             case "/cache" -> {

@@ -7,7 +7,6 @@ import static dev.ariadne.sim.nemesis.Knob.Default.FALSE;
 import static dev.ariadne.sim.nemesis.Knob.Default.LEGACY;
 import static dev.ariadne.sim.nemesis.Knob.Default.NONE;
 import static dev.ariadne.sim.nemesis.Knob.Default.ODD_SEEDS;
-import static dev.ariadne.sim.nemesis.Knob.Default.PLANS_OF_RELEASE_04;
 import static dev.ariadne.sim.nemesis.Knob.Default.RANDOM;
 import static dev.ariadne.sim.nemesis.Knob.Default.STRICT;
 import static dev.ariadne.sim.nemesis.Knob.Default.TRUE;
@@ -151,22 +150,6 @@ public enum Knob {
             "`sim.await` checks its condition at intervals once the condition has queried a server in the fallback mode."),
     MERGED_FINDINGS(
             "workload.merged-findings", TRUE, FALSE, "The consequences of a finding are not reported separately."),
-    STANDARD_HTTP(
-            "workload.standard-http",
-            TRUE,
-            FALSE,
-            "A script escapes its values, and learns which cookies and redirects it needs."),
-    REPLACED_COOKIES("workload.replaced-cookies", TRUE, FALSE, "`withHeader` can replace a script's cookies."),
-    RESTRICTED_HEADERS(
-            "workload.restricted-headers",
-            TRUE,
-            FALSE,
-            "A script can send `Host` and the other headers that the JDK's client rejects."),
-    PLAIN_HTTP(
-            "workload.plain-http",
-            FALSE,
-            PLANS_OF_RELEASE_04,
-            "A script ignores cookies and redirects, and begins each retry with its first request."),
     REFERENCE("reference.*", BY_RUN, BY_RUN, "A measurement of the reference run."),
     KNOWN_FINDING(
             KnownFindings.KNOB + "*",

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * An operation that consists of HTTP requests. In paths, headers, bodies and expected texts, <code>{id}</code> stands for the ID of the operation,
- * <code>{word}</code> for the letters and digits of that ID, <code>{uuid}</code> for a UUID that derives from the ID (see {@link #usingAllPlaceholders}),
+ * <code>{word}</code> for the letters and digits of that ID, <code>{uuid}</code> for a UUID that derives from the ID,
  * and <code>{name}</code> for a saved value, which is escaped for its place. Each operation has its own cookies, and follows redirects.
  *
  * <pre>{@code
@@ -49,12 +49,6 @@ public final class HttpScript implements Workload.Setup {
     /** Returns an empty script for several instances of one service. The requests alternate among the instances, which share cookies and credentials. */
     public static HttpScript to(String baseUrl, String otherUrl, String... furtherUrls) {
         return new HttpScript(Lists.asList(baseUrl, otherUrl, furtherUrls));
-    }
-
-    /** Replaces <code>{word}</code> and <code>{uuid}</code> even if they occur only in bodies and common headers, where they could be ordinary text. */
-    public HttpScript usingAllPlaceholders() {
-        builder.usingAllPlaceholders();
-        return this;
     }
 
     /** Chooses the cookies that requests carry. The default is the first constant with which an operation succeeds in a run without faults. */
@@ -132,7 +126,7 @@ public final class HttpScript implements Workload.Setup {
         return this;
     }
 
-    /** Adds a header to the previous request only. */
+    /** Adds a header to the previous request only. A {@code Cookie} header adds to the operation's cookies, unless it is empty. */
     public HttpScript withHeader(String name, String value) {
         builder.withHeader(name, value);
         return this;

@@ -8,7 +8,7 @@ import dev.ariadne.sim.workload.checks.CheckedLoad;
 import dev.ariadne.sim.workload.checks.LoadChecks;
 import dev.ariadne.sim.workload.checks.RequestSender;
 import dev.ariadne.sim.workload.checks.Symptoms;
-import dev.ariadne.sim.workload.http.LoadScript;
+import dev.ariadne.sim.workload.http.ScriptRunner;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.LoadOperation;
@@ -26,7 +26,6 @@ final class WorkloadRun {
 
     private final Harness harness;
     private final Aftermath aftermath;
-    private final @Nullable LoadScript script;
 
     private @Nullable Load load;
     private @Nullable Symptoms symptoms;
@@ -37,14 +36,11 @@ final class WorkloadRun {
     /** Is present from the start of a load whose effects this run checks. */
     private @Nullable CheckedLoad effects;
 
-    /** Only the test's thread may call this. */
     WorkloadRun(Workload workload, boolean isEmbedded, Harness harness, Aftermath aftermath) {
         this.workload = workload;
         this.isEmbedded = isEmbedded;
         this.harness = harness;
         this.aftermath = aftermath;
-        script =
-                workload.setup instanceof HttpScript http ? new LoadScript(http.builder, workload.name, harness) : null;
     }
 
     /** Runs the setup, and starts the threads. This is the code of the machine, which runs again after each crash. */
@@ -62,8 +58,8 @@ final class WorkloadRun {
     }
 
     private LoadOperation open() throws Exception {
-        opened = script != null
-                ? new OpenScript(script.open(load(), workload.checksEffects()))
+        opened = workload.setup instanceof HttpScript http
+                ? new OpenScript(ScriptRunner.of(http.builder, load(), workload.checksEffects()))
                 : Objects.requireNonNull(workload.setup.open(), "The setup of a workload must return its operation.");
         return new OpenOperation(opened);
     }

@@ -25,16 +25,6 @@ class RunSpecTest {
     }
 
     @Test
-    void only_a_saved_plan_without_newer_knobs_stems_from_release_04() {
-        Plan saved = WITHOUT_KNOBS.withKnob(Knob.FILESYSTEM, "xfs");
-
-        assertThat(RunSpec.replaying(saved).isOn(Knob.PLAIN_HTTP)).isTrue();
-        assertThat(RunSpec.replaying(WITHOUT_KNOBS).isOn(Knob.PLAIN_HTTP)).isFalse();
-        assertThat(RunSpec.replaying(saved.withKnob(Knob.SAVED_UNUSED, "none")).isOn(Knob.PLAIN_HTTP))
-                .isFalse();
-    }
-
-    @Test
     void knob_replaces_its_default_and_must_be_valid() {
         Plan plan = WITHOUT_KNOBS.withKnob(Knob.MERGED_FINDINGS, "true").withKnob(Knob.SYSTEM_CALLS, "yes");
 

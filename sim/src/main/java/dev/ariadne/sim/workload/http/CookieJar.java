@@ -18,8 +18,7 @@ final class CookieJar {
     /** The latest pair for each name, regardless of its scope. */
     private final Map<String, String> latest = new LinkedHashMap<>();
 
-    /** @param keepsScope false bypasses the CookieManager, whose lock would add switch points to the replay of an older plan */
-    void put(URI uri, String header, boolean keepsScope) throws IOException {
+    void put(URI uri, String header) throws IOException {
         List<HttpCookie> parsed;
         try {
             parsed = HttpCookie.parse(header);
@@ -32,10 +31,8 @@ final class CookieJar {
                     ? latest.remove(cookie.getName())
                     : latest.put(cookie.getName(), header.replaceFirst(";.*", "")));
         }
-        if (keepsScope) {
-            // The JDK strips one pair of quotes, but the server must get its value back unchanged.
-            scoped.put(uri, Map.of("Set-Cookie", List.of(header.replaceFirst("^([^=;]*)=(\"[^;]*\")", "$1='$2'"))));
-        }
+        // The JDK strips one pair of quotes, but the server must get its value back unchanged.
+        scoped.put(uri, Map.of("Set-Cookie", List.of(header.replaceFirst("^([^=;]*)=(\"[^;]*\")", "$1='$2'"))));
     }
 
     List<String> get(URI uri, CookieMode mode) throws IOException {

@@ -15,7 +15,7 @@ record DestinationRule(Script script, SharedSession shared, HttpSession session)
 
     private boolean endsOnLoginPage(ScriptRequest request, Response response) {
         URI requested = response.route().get(0);
-        URI page = shared.dialect.targetOf(response).orElse(response.uri());
+        URI page = response.target().orElse(response.uri());
         String path = Redirects.pathOf(page);
         if (path.equals(requested.getPath())) { // a rejected login returns to its form
             return request.isLogin && response.isSeeOther() && Redirects.isLoginPage(requested, page, response.body());

@@ -34,9 +34,6 @@ final class HttpSession implements SessionValues {
     @Nullable
     CookieMode cookieMode;
 
-    /** Whether this is a trial in which the {@code Cookie} header of a request adds to the session's cookies. */
-    boolean triesMerging;
-
     private final SharedSession shared;
     private final Script script;
     private final String id;
@@ -67,7 +64,7 @@ final class HttpSession implements SessionValues {
 
     @Override
     public void save(String name, Saved value) {
-        saved.put(name, shared.dialect.checksRedirects() ? value : new Saved(value.text(), null));
+        saved.put(name, value);
     }
 
     /** Makes the saved values visible to all operations. */
@@ -97,11 +94,7 @@ final class HttpSession implements SessionValues {
             Map<String, String> builtIn = Map.of(
                     Placeholders.ID, id, Placeholders.UUID, OperationIds.uuidOf(id), Placeholders.WORD, wordOf(id));
             return new Placeholders(
-                    new TreeMap<>(Maps.filterKeys(
-                            builtIn,
-                            name -> !script.names.contains(name)
-                                    && !shared.dialect.literalNames().contains(name))),
-                    textsOf(visible()));
+                    new TreeMap<>(Maps.filterKeys(builtIn, name -> !script.names.contains(name))), textsOf(visible()));
         });
     }
 
@@ -139,11 +132,7 @@ final class HttpSession implements SessionValues {
                 .filter(value -> value.isJsonObject() || value.isJsonArray());
         String doubt =
                 "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response.";
-        if (shared.dialect.validatesJson()) {
-            return lenient.filter(any -> shared.reportDoubt(doubt));
-        }
-        lenient.ifPresent(any -> SharedSession.warn(doubt));
-        return lenient;
+        return lenient.filter(any -> shared.reportDoubt(doubt));
     }
 
     /**
@@ -163,9 +152,7 @@ final class HttpSession implements SessionValues {
             }
             Response response = transport.send(request, instance);
             if (!SimThread.simulate(() -> rule.needsLogin(request, response))) {
-                return !shared.dialect.checksRedirects() || !response.isRedirected()
-                        ? response
-                        : rule.check(request, response);
+                return response.isRedirected() ? rule.check(request, response) : response;
             } else if (!mayLogIn) {
                 return response.diverted(
                         "The service still demands a login, although the script has just repeated its login.", true);
@@ -211,7 +198,7 @@ final class HttpSession implements SessionValues {
 
     void keepCookies(URI scope, HttpHeaders headers) throws IOException {
         for (String header : headers.allValues("set-cookie")) {
-            cookies.put(scope, header, shared.dialect.choosesCookies());
+            cookies.put(scope, header);
         }
     }
 }

@@ -27,8 +27,8 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
     Response send(ScriptRequest request, int instance) throws IOException, InterruptedException {
         CookieMode chosen = session.cookieMode;
         ScriptDefaults defaults = shared.defaults;
-        if (chosen != null || !shared.dialect.choosesCookies()) {
-            return follow(request, instance, () -> chosen == null ? CookieMode.ALL : chosen);
+        if (chosen != null) {
+            return follow(request, instance, () -> chosen);
         } else if (defaults != null && !request.isShared) {
             return follow(request, instance, defaults::cookies);
         }
@@ -61,15 +61,13 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
         while (true) {
             route.add(uri);
             String current = Redirects.originOf(uri);
-            boolean isTrusted = !shared.dialect.checksRedirects()
-                    || current.equals(origin)
+            boolean isTrusted = current.equals(origin)
                     || script.isInstance(uri)
                     || SimThread.simulate(() -> shared.adoptedOrigins.contains(current));
             URI scope = script.onInstance(uri, 0);
             List<String> cookies = session.cookiesFor(scope, mode, isTrusted);
-            boolean replaces = !cookies.isEmpty() && replacesCookies(request);
-            Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, cookies, replaces));
-            if (shared.dialect.sendsRestrictedHeaders() && !current.equals(origin) && !script.isInstance(uri)) {
+            Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, cookies));
+            if (!current.equals(origin) && !script.isInstance(uri)) {
                 headers.remove("host");
             }
             HttpResponse<String> received = await(submit(request, uri, isSeeOther, headers));
@@ -92,13 +90,9 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
                 route.remove(route.size() - 1);
                 continue;
             }
-            if (shared.dialect.cookies() != Dialect.CookieRule.IGNORED) {
-                session.keepCookies(scope, received.headers());
-            }
-            boolean follows = shared.dialect.redirects() != Dialect.RedirectRule.IGNORED
-                    && !Boolean.FALSE.equals(script.followsRedirects);
-            Optional<URI> target =
-                    request.accepts(status) || !follows ? Optional.empty() : shared.dialect.targetOf(response);
+            session.keepCookies(scope, received.headers());
+            boolean follows = !request.accepts(status) && !Boolean.FALSE.equals(script.followsRedirects);
+            Optional<URI> target = follows ? response.target() : Optional.empty();
             if (target.isEmpty()) {
                 return response;
             } else if (route.size() > REDIRECTS_MAX) {
@@ -106,9 +100,7 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
                 throw new IOException(name + " was redirected more than " + REDIRECTS_MAX + " times.");
             }
             isSeeOther |= status == 303 || (status < 303 && request.method.equals("POST"));
-            uri = shared.dialect.sendsRestrictedHeaders()
-                    ? Redirects.onVirtualHost(target.get(), uri, headers.get("host"))
-                    : target.get();
+            uri = Redirects.onVirtualHost(target.get(), uri, headers.get("host"));
         }
     }
 
@@ -129,52 +121,36 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
 
     private boolean redirectsToLogin(ScriptRequest request, Response response) {
         return !script.mayEndOnLoginPage(request)
-                && shared.dialect
-                        .targetOf(response)
+                && response.target()
                         .filter(target -> Redirects.leadsToLogin(response.uri(), target))
                         .isPresent();
     }
 
     private CompletableFuture<HttpResponse<String>> submit(
             ScriptRequest request, URI uri, boolean isSeeOther, Map<String, String> headers) {
-        Supplier<CompletableFuture<HttpResponse<String>>> send = () ->
-                shared.client.sendAsync(build(request, uri, isSeeOther, headers), HttpResponse.BodyHandlers.ofString());
-        if (!shared.dialect.sendsRestrictedHeaders()) {
-            return send.get();
-        } else if (isSeeOther || request.body.isEmpty()) {
+        if (isSeeOther || request.body.isEmpty()) {
             headers.remove("content-length"); // these headers describe a body, which a redirect may have dropped
             headers.remove("expect");
         }
-        return HeaderHooks.withoutRestrictions(send);
+        return HeaderHooks.withoutRestrictions(() -> shared.client.sendAsync(
+                build(request, uri, isSeeOther, headers), HttpResponse.BodyHandlers.ofString()));
     }
 
     private HttpRequest build(ScriptRequest request, URI uri, boolean isSeeOther, Map<String, String> headers) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(uri);
         if (isSeeOther || request.body.isEmpty()) {
-            boolean becomesGet = isSeeOther && (!shared.dialect.checksRedirects() || !request.method.equals("HEAD"));
+            boolean becomesGet = isSeeOther && !request.method.equals("HEAD");
             builder.method(becomesGet ? "GET" : request.method, BodyPublishers.noBody());
         } else {
             String type = headers.getOrDefault("content-type", "application/json");
-            String body = SimThread.simulate(() -> shared.dialect.escapesValues()
-                    ? session.placeholders().body(request.body, type)
-                    : session.fill(request.body));
+            String body = SimThread.simulate(() -> session.placeholders().body(request.body, type));
             builder.method(request.method, BodyPublishers.ofString(body)).setHeader("content-type", type);
         }
         headers.forEach(builder::setHeader);
         return builder.build();
     }
 
-    /** Returns whether an explicit {@code Cookie} header replaces the cookies of the session, instead of adding to them. */
-    private boolean replacesCookies(ScriptRequest request) {
-        if (!shared.dialect.replacesCookies() || !request.hasCookieHeader()) {
-            return !shared.dialect.choosesCookies();
-        }
-        boolean isTrial = session.cookieMode != null;
-        return !(isTrial ? session.triesMerging : shared.defaults != null && shared.defaults.mergesCookies());
-    }
-
-    private Map<String, String> headersOf(
-            ScriptRequest request, boolean isTrusted, List<String> pairs, boolean replaces) {
+    private Map<String, String> headersOf(ScriptRequest request, boolean isTrusted, List<String> pairs) {
         Placeholders values = session.placeholders();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         script.headers.forEach((name, value) -> {
@@ -186,18 +162,12 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
         });
         request.headers.forEach((name, value) -> headers.put(name, values.header(value)));
         headers.keySet().removeIf(name -> !isTrusted && Redirects.isCredential(name));
-        if (!pairs.isEmpty()) {
-            String explicit = headers.remove("cookie");
-            boolean expectsRejection =
-                    !request.statuses.isEmpty() && request.statuses.stream().allMatch(status -> status >= 400);
-            if (explicit != null && (replaces || explicit.isEmpty() || expectsRejection)) {
-                headers.put("cookie", explicit);
-            } else {
-                List<String> preferred = explicit == null
-                        ? List.of()
-                        : Splitter.on(';').trimResults().omitEmptyStrings().splitToList(explicit);
-                headers.put("cookie", String.join("; ", CookieJar.merge(preferred, pairs)));
-            }
+        String explicit = headers.get("cookie");
+        if (!pairs.isEmpty() && !"".equals(explicit)) { // an empty header requests the view of a guest
+            List<String> preferred = explicit == null
+                    ? List.of()
+                    : Splitter.on(';').trimResults().omitEmptyStrings().splitToList(explicit);
+            headers.put("cookie", String.join("; ", CookieJar.merge(preferred, pairs)));
         }
         return headers;
     }

@@ -15,7 +15,6 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Fills the templates of a script, and escapes each saved value for its place. A placeholder without a value stays as it is.
@@ -30,7 +29,6 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern ILLEGAL_IN_HEADER = Pattern.compile("[^\\t\\x20-\\x7e\\x80-\\xff]+");
-    private static final Pattern PERCENT_ENCODED = Pattern.compile("(?=.*%)(?!.*%(?!\\p{XDigit}{2}))[\\w.*~+%-]+");
 
     static List<String> namesIn(String template) {
         return PLACEHOLDER
@@ -59,12 +57,7 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
     String body(String template, String contentType) {
         String type = Ascii.toLowerCase(contentType);
         if (type.contains("x-www-form-urlencoded") && template.contains("=")) {
-            return fill(template, (offset, value) -> {
-                boolean isName = template.lastIndexOf('=', offset) <= template.lastIndexOf('&', offset);
-                boolean isEncoded = (isName && value.contains("="))
-                        || PERCENT_ENCODED.matcher(value).matches();
-                return isEncoded ? value : URLEncoder.encode(value, UTF_8);
-            });
+            return fill(template, (offset, value) -> URLEncoder.encode(value, UTF_8));
         }
         return type.contains("json") && beginsLikeJson(template) ? json(template) : text(template);
     }
@@ -97,7 +90,7 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
                 && !PLACEHOLDER.matcher(template.strip()).lookingAt();
     }
 
-    /** Outside a string, a value gets quotes only if the document needs them to be valid. */
+    /** Outside a string, a value gets quotes unless it is valid JSON, or the template is not JSON at all. */
     private String json(String template) {
         BitSet inString = new BitSet();
         boolean isOpen = false;
@@ -108,10 +101,7 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
         String bare = fill(template, (offset, value) -> inString.get(offset) ? StrictJson.escape(value) : value);
         String quoted =
                 fill(template, (offset, value) -> inString.get(offset) ? StrictJson.escape(value) : jsonValue(value));
-        return Stream.of(bare, quoted)
-                .filter(text -> StrictJson.parse(text).isPresent())
-                .findFirst()
-                .orElse(bare);
+        return StrictJson.parse(quoted).isPresent() ? quoted : bare;
     }
 
     private static String jsonValue(String value) {

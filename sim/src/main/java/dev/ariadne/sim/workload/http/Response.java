@@ -47,9 +47,11 @@ record Response(
         return route.get(route.size() - 1);
     }
 
-    /** Returns the unresolved target if this response is a redirect. */
-    Optional<String> location() {
-        return headers.firstValue("location").filter(any -> Redirects.STATUSES.contains(status));
+    /** Returns the target if this response is a redirect. */
+    Optional<URI> target() {
+        return headers.firstValue("location")
+                .filter(any -> Redirects.STATUSES.contains(status))
+                .map(location -> Redirects.resolve(uri(), location));
     }
 
     Response diverted(String reason, boolean isTemporary) {

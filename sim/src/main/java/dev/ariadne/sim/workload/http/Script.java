@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The requests and the settings that a test has declared with an {@code HttpScript}. */
@@ -44,14 +43,6 @@ final class Script {
 
     @Nullable
     Boolean followsRedirects;
-
-    /** The placeholders of paths, {@code withHeader} and {@code expectCount}, where braces are never literal. */
-    final Set<String> requiredNames = new TreeSet<>();
-
-    /** Whether the script has a check other than {@code expect}. */
-    boolean hasOtherChecks;
-
-    boolean usesAllPlaceholders;
 
     Script(List<String> urls) {
         this.urls = urls;
@@ -95,12 +86,6 @@ final class Script {
         available.retainAll(Placeholders.namesIn(
                 request.path + " " + request.body + request.headers.values() + headers.values() + request.expected));
         return available;
-    }
-
-    /** Returns whether a body or a header for all requests satisfies the condition. */
-    boolean sends(Predicate<String> condition) {
-        return headers.values().stream().anyMatch(condition)
-                || declared.stream().anyMatch(request -> condition.test(request.body));
     }
 
     String urlOf(int instance) {

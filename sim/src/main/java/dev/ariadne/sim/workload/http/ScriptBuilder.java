@@ -52,10 +52,6 @@ public final class ScriptBuilder {
         return List.copyOf(script.losingPower);
     }
 
-    public void usingAllPlaceholders() {
-        script.usesAllPlaceholders = true;
-    }
-
     public void cookies(@Nullable CookieMode mode) {
         script.cookies = mode;
     }
@@ -147,12 +143,9 @@ public final class ScriptBuilder {
             Optional<JsonElement> actual = StrictJson.at(document.get(), pointer);
             Optional<JsonElement> literal = session.placeholders().jsonLiteral(value);
             String text = session.fill(value);
-            // As in version 0.5, pretty-printed JSON also matches a string with the same text.
-            boolean requiresType = literal.isPresent() && value.matches("[^\\s{](.*\\S)?|\\{(\".*)?}");
-            boolean isEqual =
-                    (literal.isPresent() && actual.isPresent() && StrictJson.areEqual(actual.get(), literal.get()))
-                            || (!requiresType
-                                    && actual.flatMap(StrictJson::text).equals(Optional.of(text)));
+            boolean isEqual = literal.isPresent()
+                    ? actual.isPresent() && StrictJson.areEqual(actual.get(), literal.get())
+                    : actual.flatMap(StrictJson::text).equals(Optional.of(text));
             return unless(
                     isEqual,
                     "has " + actual.map(Object::toString).orElse("no value") + " at " + pointer + " instead of "
@@ -259,7 +252,6 @@ public final class ScriptBuilder {
     }
 
     private void check(String method, BiFunction<Response, SessionValues, Optional<Flaw>> flaw) {
-        script.hasOtherChecks |= !method.equals("expect");
         previous(method).checks.add(new ScriptRequest.Check(flaw, new Throwable()));
     }
 
@@ -278,7 +270,6 @@ public final class ScriptBuilder {
 
     private void checkPlaceholders(String text) {
         for (String name : Placeholders.namesIn(text)) {
-            script.requiredNames.add(name);
             checkArgument(
                     script.names.contains(name) || Placeholders.BUILT_IN.contains(name),
                     "\"%s\" uses {%s}, but no earlier request saves that value.",

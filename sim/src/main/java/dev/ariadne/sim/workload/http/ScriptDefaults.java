@@ -23,7 +23,6 @@ final class ScriptDefaults {
     private static final List<CookieMode> MODES = List.of(CookieMode.values());
 
     private static final String COOKIES = "cookies";
-    private static final String MERGED = "merged-cookies";
     private static final String REDIRECTED = "redirected";
 
     /** The trials wait this long for a service that is still warming up. */
@@ -53,11 +52,6 @@ final class ScriptDefaults {
         return mode;
     }
 
-    /** Returns whether the script works only if the {@code Cookie} header of a request adds to the session's cookies. */
-    boolean mergesCookies() {
-        return get(MERGED).orElse(0) == 1;
-    }
-
     /** Returns whether the service is known to respond to the request without a redirect. */
     boolean isDirect(ScriptRequest request) {
         int index = script.requests.indexOf(request);
@@ -75,23 +69,9 @@ final class ScriptDefaults {
             for (CookieMode mode : modes) {
                 HttpSession session = newSession(shared, mode);
                 Map<String, Long> measured = runTrial(session, deadline);
-                if (measured.isEmpty() && shared.dialect.replacesCookies() && session.hasCookies()) {
-                    session = newSession(shared, mode);
-                    session.triesMerging = true;
-                    measured = runTrial(session, deadline);
-                }
                 if (!measured.isEmpty()) {
-                    if (mode != modes.get(0)
-                            || session.triesMerging) { // the first trial may have failed for another reason
+                    if (mode != modes.get(0)) { // the first trial may have failed for another reason
                         measured.putAll(runTrial(newSession(shared, modes.get(0)), deadline));
-                    } else if (shared.dialect.mayWorkWithoutSession()
-                            && session.hasCookies()
-                            && runTrial(newSession(shared, CookieMode.NONE), deadline)
-                                    .isEmpty()) {
-                        measured.put(Dialect.NEEDS_SESSION, 1L);
-                    }
-                    if (shared.dialect.replacesCookies() && finalCheckNeedsMerging(session)) {
-                        measured.put(MERGED, 1L);
                     }
                     save(measured);
                     return;
@@ -100,32 +80,6 @@ final class ScriptDefaults {
                 }
             }
             TimeUnit.SECONDS.sleep(seconds);
-        }
-    }
-
-    /** @param session has completed a trial */
-    private boolean finalCheckNeedsMerging(HttpSession session) throws InterruptedException {
-        if (session.triesMerging
-                || script.finalRequests.stream().noneMatch(ScriptRequest::hasCookieHeader)
-                || passesFinalCheck(session)) {
-            return false;
-        }
-        session.triesMerging = true;
-        boolean passesMerged = passesFinalCheck(session);
-        session.triesMerging = false;
-        return passesMerged && !passesFinalCheck(session); // the data may have been late
-    }
-
-    private boolean passesFinalCheck(HttpSession session) throws InterruptedException {
-        try {
-            for (ScriptRequest request : script.finalRequests) {
-                if (request.check(session.send(request, 0), session).isPresent()) {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IOException | IllegalArgumentException e) {
-            return false;
         }
     }
 
@@ -139,9 +93,6 @@ final class ScriptDefaults {
     private Map<String, Long> runTrial(HttpSession session, long deadline) throws InterruptedException {
         Map<String, Long> measured = new LinkedHashMap<>();
         measured.put(COOKIES, (long) MODES.indexOf(session.cookieMode));
-        if (script.declared.stream().anyMatch(ScriptRequest::hasCookieHeader)) {
-            measured.put(MERGED, session.triesMerging ? 1L : 0L);
-        }
         try {
             for (int index = 0; index < script.requests.size(); index++) {
                 ScriptRequest request = script.requests.get(index);
@@ -154,7 +105,6 @@ final class ScriptDefaults {
                     response = session.send(request, index);
                 }
                 measured.put(REDIRECTED + index, response.isRedirected() ? 1L : 0L);
-                measured.merge(Dialect.NEEDS_SESSION, response.isRedirected() ? 1L : 0L, Math::max);
             }
         } catch (IOException | IllegalArgumentException e) {
             return new LinkedHashMap<>();

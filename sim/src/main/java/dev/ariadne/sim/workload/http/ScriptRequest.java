@@ -78,10 +78,6 @@ final class ScriptRequest {
         return !READS.contains(method);
     }
 
-    boolean hasCookieHeader() {
-        return headers.keySet().stream().anyMatch("cookie"::equalsIgnoreCase);
-    }
-
     boolean isDelete() {
         return method.equals("DELETE");
     }

@@ -10,7 +10,6 @@ import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.checks.RequestSender;
-import dev.ariadne.sim.workload.http.Dialect.MissingData;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
 import dev.ariadne.sim.workload.load.Load;
 import java.io.IOException;
@@ -125,10 +124,11 @@ public final class ScriptRunner {
     }
 
     /** Sends the requests that precede the load. */
-    ScriptRunner(Script script, Dialect dialect, Context context, boolean checksEffects) {
+    private ScriptRunner(Script script, Context context, boolean checksEffects) {
+        script.checkComplete();
         this.script = script;
         this.context = context;
-        shared = new SharedSession(script, dialect, context.load, checksEffects);
+        shared = new SharedSession(script, context.load, checksEffects);
         try {
             shared.setUp();
             shared.chooseDefaults();
@@ -138,15 +138,18 @@ public final class ScriptRunner {
         }
     }
 
+    /** Opens a script that is the operation of a load. Only a thread of the load's machine may call this. */
+    public static ScriptRunner of(ScriptBuilder builder, Load load, boolean checksEffects) {
+        return new ScriptRunner(builder.script, Context.of(load), checksEffects);
+    }
+
     /** Opens a script for a test that calls it from its own operation. */
     public static ScriptRunner withoutLoad(ScriptBuilder builder) {
         Script script = builder.script;
         checkState(
                 !script.isDurable && script.requests.stream().noneMatch(request -> request.isEventual),
                 "A script with eventually, afterRecovery or afterPowerLoss must be passed directly to sim.workload.");
-        script.checkComplete();
-        Dialect dialect = SimThread.simulate(() -> Dialect.withoutLoad(script));
-        return new ScriptRunner(script, dialect, Context.UNKNOWN, /* checksEffects= */ false);
+        return new ScriptRunner(script, Context.UNKNOWN, /* checksEffects= */ false);
     }
 
     public RequestSender sender() {
@@ -234,8 +237,7 @@ public final class ScriptRunner {
 
     private void sendNext(Progress progress) throws IOException, InterruptedException {
         ScriptRequest request = script.requests.get(progress.next);
-        boolean isRepeated =
-                progress.furthest >= progress.next && shared.dialect.missingData() != MissingData.ORDINARY_FAILURE;
+        boolean isRepeated = progress.furthest >= progress.next;
         progress.furthest = Math.max(progress.furthest, progress.next);
         long deadline = now() + HttpSession.TIMEOUT.toNanos();
         while (true) {
@@ -334,9 +336,7 @@ public final class ScriptRunner {
     }
 
     private boolean hasHadFault() {
-        return shared.dialect.missingData() == MissingData.EXCUSED_BY_RESTART_OR_EXPIRY
-                && context.load != null
-                && !SimThread.simulate(context.load.harness()::isUndisturbed);
+        return context.load != null && !SimThread.simulate(context.load.harness()::isUndisturbed);
     }
 
     private boolean hasDateAdvancedSince(long time) {
@@ -348,9 +348,6 @@ public final class ScriptRunner {
 
     /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */
     private boolean mustExist(ScriptRequest request, Progress progress) {
-        if (shared.dialect.missingData() == MissingData.ORDINARY_FAILURE) {
-            return false;
-        }
         List<ScriptRequest> earlier = script.requests.subList(0, progress.next);
         if (!request.path.contains("{")) { // all operations share this resource
             return earlier.stream().anyMatch(each -> each.method.equals("PUT") && each.path.equals(request.path))

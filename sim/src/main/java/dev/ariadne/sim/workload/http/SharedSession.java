@@ -39,7 +39,6 @@ final class SharedSession {
     /** The origins that count as instances, although the script does not list them. */
     final Set<String> adoptedOrigins = new TreeSet<>();
 
-    final Dialect dialect;
     final boolean checksEffects;
 
     /** Is null if the test has opened the script itself. */
@@ -56,24 +55,18 @@ final class SharedSession {
     private long firstNoticeAt = -1;
 
     /** @param load is null if the test has opened the script itself */
-    SharedSession(Script script, Dialect dialect, @Nullable Load load, boolean checksEffects) {
+    SharedSession(Script script, @Nullable Load load, boolean checksEffects) {
         this.script = script;
         this.load = load;
         id = (load == null ? "once" : load.name()) + "-0";
-        this.dialect = dialect;
         this.checksEffects = checksEffects;
         defaults = load == null ? null : new ScriptDefaults(load, script);
     }
 
-    /** Runs the trials, and lists the placeholders that the script sends as text. */
+    /** Runs the trials. */
     void chooseDefaults() throws InterruptedException {
         if (defaults != null) {
             defaults.learn(this);
-        }
-        for (String name : dialect.literalNames()) {
-            if (script.sends(text -> text.contains("{" + name + "}"))) {
-                reportGap(name, "sent {" + name + "} literally. To make it a placeholder, call usingAllPlaceholders()");
-            }
         }
     }
 

@@ -1,7 +1,6 @@
 /**
  * The implementation of {@code HttpScript}. {@code ScriptBuilder} collects a {@code Script}, and {@code ScriptRunner} runs it as the operation of a
- * load. Each operation has an {@code HttpSession}, and all operations use one {@code SharedSession}. Only {@code Dialect} knows how the scripts of
- * earlier releases behaved.
+ * load. Each operation has an {@code HttpSession}, and all operations use one {@code SharedSession}.
  */
 @Internal
 @NullMarked

@@ -53,7 +53,7 @@ public final class Reference {
     }
 
     /** Returns the name of one of a workload's measurements. */
-    public static String measurementOf(String workload, String name) {
+    static String measurementOf(String workload, String name) {
         return "workload" + Integer.toHexString(workload.hashCode()) + "." + name;
     }
 

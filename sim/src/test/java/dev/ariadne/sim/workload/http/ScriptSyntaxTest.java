@@ -36,10 +36,10 @@ class ScriptSyntaxTest {
     }
 
     @Test
-    void encoded_part_of_a_form_is_not_encoded_again() {
-        Placeholders saved = new Placeholders(Map.of(), Map.of("token", "a%3D", "fields", "b=1&c=2"));
-        assertThat(saved.body("t={token}&{fields}", "application/x-www-form-urlencoded"))
-                .isEqualTo("t=a%3D&b=1&c=2");
+    void saved_value_is_data_even_if_it_looks_encoded() {
+        Placeholders saved = new Placeholders(Map.of(), Map.of("token", "a%3D", "pair", "1,2"));
+        assertThat(saved.body("t={token}", "application/x-www-form-urlencoded")).isEqualTo("t=a%253D");
+        assertThat(saved.body("[{pair}]", "application/json")).isEqualTo("[\"1,2\"]");
     }
 
     @Test
