@@ -202,7 +202,7 @@ public final class FileTree {
         if (sorted.size() < 2 || !variations().use(Variation.LISTING_ORDER)) {
             return sorted;
         }
-        // The world's streams change with each episode, but the order of a directory must stay the same.
+        // A reseed changes the world's streams, but the order of a directory must stay the same.
         long key = Draws.of(calls.world.seed(), "disk.listing", calls.diskId).nextLong();
         List<String> listed = new ArrayList<>(sorted);
         listed.sort(Comparator.comparingLong(name -> Mixer.mix(key ^ Mixer.hash(name))));

@@ -7,15 +7,15 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The work that the clients of one or more runs have done. An attempt may contain recorded operations, or be part of one. */
 @Internal
-public record OperationCounts(long requests, long completed, long failed, long episodes, RecordedCounts recorded) {
-    public static final OperationCounts NONE = new OperationCounts(0, 0, 0, 0, RecordedCounts.NONE);
+public record OperationCounts(long requests, long completed, long failed,  RecordedCounts recorded) {
+    public static final OperationCounts NONE = new OperationCounts(0, 0, 0, RecordedCounts.NONE);
 
     public OperationCounts plus(OperationCounts other) {
         return new OperationCounts(
                 requests + other.requests,
                 completed + other.completed,
                 failed + other.failed,
-                episodes + other.episodes,
+                
                 recorded.plus(other.recorded));
     }
 
@@ -25,7 +25,7 @@ public record OperationCounts(long requests, long completed, long failed, long e
         counts.put("client requests", requests);
         counts.put("completed " + noun, completed);
         counts.put("failed " + noun, failed);
-        counts.put("episodes", episodes);
+        
         counts.values().removeIf(count -> count == 0);
         return counts;
     }

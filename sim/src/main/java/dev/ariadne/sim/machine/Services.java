@@ -102,11 +102,6 @@ public final class Services {
         machine.machines().supervisor().spare(machine.id());
     }
 
-    /** Gives a client's machine, which must be down, the code of another client. */
-    public static void reinstallClient(Machine machine, Task task, Object testCode) {
-        machine.replaceProgram(Body.Code.of(task, testCode));
-    }
-
     /** Starts code of Ariadne itself on a machine that is down. Random faults do not target the machine. */
     public static void startTool(Machine machine, Task task) {
         machine.machines().supervisor().spare(machine.id());

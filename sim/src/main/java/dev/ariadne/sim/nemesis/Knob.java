@@ -89,7 +89,6 @@ public enum Knob {
             BY_RUN,
             NONE,
             "The time at which the clients start after a startup with faults. The first such startup has the number 1."),
-    EPISODES("episodes", BY_RUN, NONE, "The number and the start time of each episode, as in `3@2000000000`."),
 
     // Workloads and their checks
 

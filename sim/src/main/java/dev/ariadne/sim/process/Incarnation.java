@@ -358,7 +358,7 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     @Override
     public Draws draws(String label) {
-        return supervisor.world.drawsOfIncarnation(label, id(), number - process.incarnationsBeforeEpisode);
+        return supervisor.world.draws(label, id(), number);
     }
 
     @Override

@@ -42,9 +42,6 @@ public final class SimProcess {
     /** See {@link ThreadedHost#rebootedAt}. */
     OptionalLong rebootedAt = OptionalLong.empty();
 
-    /** The number of incarnations that started before the current episode of the test. */
-    int incarnationsBeforeEpisode;
-
     long eventsHeld;
     long eventsDelayed;
 

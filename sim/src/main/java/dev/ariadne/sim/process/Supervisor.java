@@ -117,12 +117,6 @@ public final class Supervisor {
         return process(id).spared;
     }
 
-    /** Makes the random streams of the processes independent of how often they have restarted so far. */
-    @Internal
-    public void beginEpisode() {
-        processes.values().forEach(process -> process.incarnationsBeforeEpisode = process.incarnations());
-    }
-
     /** Boots a process that is down. */
     public void start(int id) {
         SimProcess process = process(id);
@@ -317,8 +311,8 @@ public final class Supervisor {
 
     private void losePower(SimProcess process) {
         network.unregister(process.id());
-        int starts = process.incarnations() - process.incarnationsBeforeEpisode;
-        process.disk().crash(world.now(), Crash.POWER_FAILURE, world.draws("disk.crash.down", process.id(), starts));
+        
+        process.disk().crash(world.now(), Crash.POWER_FAILURE, world.draws("disk.crash.down", process.id(), process.incarnations()));
         world.trace().tell(world.now(), EventKind.POWER_LOSS, process.id(), process.id(), "while down");
     }
 

@@ -111,8 +111,8 @@ final class HoldGenerator {
             site.contexts |= bit;
             // Each choice has its own random stream, so that a change at one site does not move the holds at all other
             // sites.
-            Draws draws = world.draws("schedule.hold", site.machine, site.key, site.passesInEpisode());
-            site.passesUntilChoice = 1 + draws.nextLong(site.passesInEpisode());
+            Draws draws = world.draws("schedule.hold", site.machine, site.key, site.passes);
+            site.passesUntilChoice = 1 + draws.nextLong(site.passes);
             boolean isPromising = isNew && !site.code.releasesLock();
             double chance = (site.isOwn ? ownCode : libraries).next() / (isPromising ? 1 : PENALTY);
             // A thread that has just sent a request may be overtaken by the response.
@@ -128,7 +128,7 @@ final class HoldGenerator {
      * a real computer, so they have their own odds.
      */
     long delayAt(Site step) {
-        Draws draws = world.draws("schedule.hold", step.machine, step.key, step.passesInEpisode());
+        Draws draws = world.draws("schedule.hold", step.machine, step.key, step.passes);
         return draws.chance((step.isOwn ? ownSteps : librarySteps).next()) ? duration(draws) : Schedule.NO_HOLD;
     }
 
@@ -182,7 +182,7 @@ final class HoldGenerator {
     /** Returns whether a wait ends spuriously. Waits in libraries never end spuriously, because the user could not fix the resulting bugs. */
     boolean wakesUpAt(Site site) {
         return site.isOwn
-                && world.draws("schedule.wake-up", site.machine, site.key, site.waitsInEpisode())
-                        .chance(WAKE_UP_CHANCE / site.waitsInEpisode());
+                && world.draws("schedule.wake-up", site.machine, site.key, site.waits)
+                        .chance(WAKE_UP_CHANCE / site.waits);
     }
 }

@@ -35,11 +35,6 @@ public final class Site {
 
     long passesUntilChoice;
 
-    /** The passes and waits of earlier episodes, which do not affect the choices in the current one. */
-    private long earlierPasses;
-
-    private long earlierWaits;
-
     /** The generated holds that apply to further passes, or null if there are none. */
     @Nullable
     List<HoldGenerator.Rule> rules;
@@ -95,23 +90,6 @@ public final class Site {
     /** Returns how often a switch of the given kind could have happened here. */
     long chancesFor(Switch kind) {
         return kind.nanos() == Switch.WAKE_UP ? waits : passes;
-    }
-
-    long passesInEpisode() {
-        return passes - earlierPasses;
-    }
-
-    long waitsInEpisode() {
-        return waits - earlierWaits;
-    }
-
-    /** Makes the {@link HoldGenerator} treat this site as new. */
-    void beginEpisode() {
-        earlierPasses = passes;
-        earlierWaits = waits;
-        contexts = 0;
-        passesUntilChoice = 0;
-        rules = null;
     }
 
     void add(HoldGenerator.Rule rule) {

@@ -8,46 +8,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A keyed random stream. Its n-th value is a pure function of (seed, label, entity, n), and no stream is shared.
- * Removing one fault or process therefore does not change the random values of the other faults and processes. The streams of a {@link World} restart
- * with a new key in each episode of a test, so removing one episode does not change the values of the others either.
+ * Removing one fault or process therefore does not change the random values of the other faults and processes.
  *
  * <p>Every call consumes exactly one value. The bounded methods are defined here rather than inherited, so that they
  * are the same on every JDK. Their bias is below 2<sup>-31</sup>.
  */
 public final class Draws implements RandomGenerator {
-    private long key;
+    private final long key;
 
     /** Supplies the mask of the current {@link Reseed}; null if the stream never changes. */
     private final @Nullable LongSupplier mask;
 
-    /** The world whose episodes restart this stream; null if the stream never restarts. */
-    private final @Nullable World world;
-
-    /** The key from which each later episode derives this stream's key. */
-    private final long lastingKey;
-
-    private int episode;
+    
     private long count;
 
-    Draws(long key) {
-        this(key, key, null, null);
-    }
-
-    Draws(long key, long lastingKey, @Nullable World world, @Nullable LongSupplier mask) {
-        this.world = world;
-        this.lastingKey = lastingKey;
-        this.mask = mask;
-        episode = world == null ? 0 : world.episode();
-        this.key = inEpisode(key, episode);
-    }
-
-    private static long inEpisode(long key, int episode) {
-        return episode == 0 ? key : Mixer.mix(Mixer.fold(key, Mixer.mix(-episode)));
+    Draws(long key, @Nullable LongSupplier mask) {
+this.key = key;
+this.mask = mask;
     }
 
     /** Creates a stream that needs no world, for example to generate a plan. See {@link World#draws}. */
     public static Draws of(long seed, String label, long... entity) {
-        return new Draws(key(seed, label, entity));
+        return new Draws(key(seed, label, entity), null);
     }
 
     static long key(long seed, String label, long... entity) {
@@ -60,11 +42,6 @@ public final class Draws implements RandomGenerator {
 
     @Override
     public long nextLong() {
-        if (world != null && world.episode() != episode) {
-            episode = world.episode();
-            key = inEpisode(lastingKey, episode);
-            count = 0;
-        }
         return Mixer.mix((mask == null ? key : key ^ mask.getAsLong()) + ++count * Mixer.GOLDEN);
     }
 

@@ -49,9 +49,6 @@ public final class World {
     private Variations variations = Variations.none();
     private final Addresses addresses = new Addresses();
 
-    /** The number of the latest episode that has begun, or 0. */
-    private int episode;
-
     // State of the current run.
 
     private long deadline;
@@ -148,39 +145,15 @@ public final class World {
 
     /**
      * Returns a new random stream for a purpose and an entity. Its n-th value depends only on the seed, the label, the
-     * entity, n, the episode and the current {@link Reseed}. Streams with equal keys yield equal values, so independent streams need different keys.
+     * entity, n and the current {@link Reseed}. Streams with equal keys yield equal values, so independent streams need different keys.
      */
     public Draws draws(String label, long... entity) {
-        long key = Draws.key(seed, label, entity);
-        return new Draws(key, key, this, reseeds.isEmpty() ? null : () -> maskAt(now));
-    }
-
-    /**
-     * Like {@link #draws}, for one incarnation of a process.
-     *
-     * @param starts how often the process has started since the latest episode began, or since the start of the run. An incarnation that survives into
-     *     another episode continues with the stream for 0.
-     */
-    @Internal
-    public Draws drawsOfIncarnation(String label, int process, int starts) {
-        long key = Draws.key(seed, label, process, starts);
-        return new Draws(key, Draws.key(seed, label, process, 0), this, reseeds.isEmpty() ? null : () -> maskAt(now));
+        return new Draws(Draws.key(seed, label, entity), reseeds.isEmpty() ? null : () -> maskAt(now));
     }
 
     /** Like {@link #draws}, for choices that belong to the given time but may be computed earlier or later. */
     public Draws drawsAt(long time, String label, long... entity) {
-        long key = Draws.key(seed, label, entity);
-        return new Draws(key, key, this, reseeds.isEmpty() ? null : () -> maskAt(time));
-    }
-
-    /** Restarts all random streams with keys that depend on the episode's number. */
-    @Internal
-    public void beginEpisode(int number) {
-        episode = number;
-    }
-
-    int episode() {
-        return episode;
+        return new Draws(Draws.key(seed, label, entity), reseeds.isEmpty() ? null : () -> maskAt(time));
     }
 
     private long maskAt(long time) {

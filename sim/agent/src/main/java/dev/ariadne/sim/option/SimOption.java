@@ -72,12 +72,6 @@ public enum SimOption {
             REPLAY,
             "2,5 none",
             "Keeps only these faults of the seed, numbered from 1 in order of time. `5@2` is fault 5 at the time of fault 2, and `5@1200ns` is fault 5 at that simulated time."),
-    EPISODES(
-            "sim.episodes",
-            TEXT,
-            REPLAY,
-            "3,7",
-            "Keeps only these [episodes](api.md#deprecated-methods) of the seed, which are deprecated. `-Dsim.faults` then numbers the faults of these episodes."),
     PLAN("sim.plan", PATH, REPLAY, "FILE", "Replays a plan, such as an edited `SEED.plan`."),
     VERIFY(
             "sim.verify",

@@ -20,7 +20,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.engine.settings.BadSettingException;
-import dev.ariadne.sim.engine.settings.EpisodeSelection;
+
 import dev.ariadne.sim.engine.settings.FaultSelection;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
@@ -85,7 +85,7 @@ public final class TestParts {
     /** @param plans the resources with plans that run before the batch */
     public Stream<Part> list(Supplier<SeedBatch.Settings> settings, List<String> plans) {
         String faults = options.get(SimOption.FAULTS).orElse(null);
-        String episodes = options.get(SimOption.EPISODES).orElse(null);
+        
         String plan = options.get(SimOption.PLAN).orElse(null);
         String repeated = options.get(SimOption.REPEAT).orElse(null);
         String replayed = options.get(SimOption.SEED).orElse(null);
@@ -103,7 +103,7 @@ public final class TestParts {
                     .map(seed -> new Part("seed " + seed + " twice", () -> repeat(seed)));
         } else if (replayed != null) {
             return Seeds.parse("-Dsim.seed", replayed, REPLAYED_MAX).stream()
-                    .map(seed -> new Part("seed " + seed, () -> replaySeed(seed, episodes, faults)));
+                    .map(seed -> new Part("seed " + seed, () -> replaySeed(seed, faults)));
         }
         batch = new SeedBatch(runner, options, settings.get());
         folder.clear();
@@ -119,21 +119,16 @@ public final class TestParts {
     /**
      * Replays a seed, or a part of it.
      *
-     * @param episodes see {@link EpisodeSelection}; null for all episodes
      * @param faults see {@link FaultSelection}; null for all faults
      */
-    private void replaySeed(long seed, @Nullable String episodes, @Nullable String faults) {
+    private void replaySeed(long seed,  @Nullable String faults) {
         String stem = Long.toString(seed);
         ReplayLine command = replay.with(SimOption.SEED, stem);
         Plan plan = null;
-        if (episodes != null || faults != null) {
+        if (faults != null) {
             Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
             checkFirstRun(runs.first(), runs.later());
             plan = runs.later() instanceof Ended whole ? whole.plan() : null;
-        }
-        if (plan != null && episodes != null) {
-            plan = EpisodeSelection.apply(episodes, plan);
-            command = command.with(SimOption.EPISODES, episodes);
         }
         if (plan != null && faults != null) {
             plan = FaultSelection.apply("-Dsim.faults", faults, plan);

@@ -41,9 +41,6 @@ public final class FailureReport {
     private final Map<String, String> fields = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
-    /** The episode that failed, or 0. */
-    private int episode;
-
     public FailureReport(SeedFailure failure) {
         this.failure = failure;
     }
@@ -126,9 +123,9 @@ public final class FailureReport {
         }
     }
 
-    /** Adds the run's episode, settings, warnings and last notes. */
+    /** Adds the run's settings, warnings and last notes. */
     public FailureReport details(Sim sim) {
-        episode = Simulator.of(sim).episode();
+        
         TracedRun.settings(sim).ifPresent(text -> with("Setup", text));
         remarks.addAll(Warnings.ofRun(sim.warnings()));
         sim.notes().stream()
@@ -163,7 +160,7 @@ public final class FailureReport {
         String time = failure.hash().isEmpty()
                 ? ""
                 : ", at " + Quantities.seconds(failure.violation().at());
-        return FailureKind.headline(failure) + " (seed " + failure.seed() + (episode == 0 ? "" : ", episode " + episode)
+        return FailureKind.headline(failure) + " (seed " + failure.seed() 
                 + time + ")";
     }
 

@@ -58,8 +58,7 @@ public sealed interface RunResult {
                     sim().nemesis().diskCalls(),
                     sim().world().now(),
                     simulator.inventory(),
-                    // Episodes already share one boot among many fault windows.
-                    plan().has(Knob.EPISODES) ? Costs.UNKNOWN : simulator.costs());
+                    simulator.costs());
         }
 
         default long stalls() {

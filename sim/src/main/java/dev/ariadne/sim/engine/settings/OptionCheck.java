@@ -142,12 +142,9 @@ public final class OptionCheck {
         boolean replaysSeed = !replaysPlan
                 && options.get(SimOption.SEED).isPresent()
                 && options.get(SimOption.REPEAT).isEmpty();
-        for (SimOption part : List.of(SimOption.FAULTS, SimOption.EPISODES)) {
-            if (options.get(part).isPresent() && !replaysSeed) {
-                throw new BadSettingException(part + " selects " + part.name().toLowerCase(Locale.ROOT)
-                        + " of a seed; use it only together with -Dsim.seed");
-            }
-        }
+        if (options.get(SimOption.FAULTS).isPresent() && !replaysSeed) {
+throw new BadSettingException(SimOption.FAULTS + " selects faults of a seed; use it only together with -Dsim.seed");
+}
         for (SimOption option : List.of(
                 SimOption.STOP_AT,
                 SimOption.PRINT,
