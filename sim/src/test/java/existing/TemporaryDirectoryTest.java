@@ -10,7 +10,6 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestProcess;
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
@@ -42,14 +41,10 @@ class TemporaryDirectoryTest {
     }
 
     @Test
-    void replay_has_the_directory_only_if_its_plan_has_the_knob() {
+    void replay_has_the_directory_of_the_current_build() {
         Plan usual = run(SimFiles.TEMPORARY, RunSpec.ofSeed(1)).plan();
-        Plan custom = run("/var/build/tmp", RunSpec.ofSeed(1)).plan();
 
-        assertThat(usual.has(Knob.TEMPORARY_DIRECTORY)).isFalse();
         assertThat(run("/var/build/tmp", RunSpec.replaying(usual)).hasDirectory())
-                .isFalse();
-        assertThat(run("/var/build/tmp", RunSpec.replaying(custom)).hasDirectory())
                 .isTrue();
     }
 

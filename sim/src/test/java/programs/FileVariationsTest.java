@@ -184,8 +184,8 @@ class FileVariationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"move", "copy", "truncate"})
-    void operation_has_its_real_system_calls_except_in_an_old_plan(String name) {
-        expect(true, name, 1, Map.of(Knob.SYSTEM_CALLS.label, "false"));
+    void operation_has_its_real_system_calls(String name) {
+
         expect(false, name, 1, Map.of());
     }
 
@@ -206,7 +206,7 @@ class FileVariationsTest {
     @Test
     void failed_copy_removes_its_target() throws Exception {
         String plan =
-                "ariadne-plan 1\nscenario sim\nseed 1\nknob system-calls true\nfault 1500000000 fill-disk node=1 room=8192 for=2000000000\nend\n";
+                "ariadne-plan 1\nscenario sim\nseed 1\nfault 1500000000 fill-disk node=1 room=8192 for=2000000000\nend\n";
         Sim run = Plays.replay(PlanText.read(plan), sim -> {
             Machine machine = sim.server("box", LateCopy.class);
             sim.run(Faults.of(FaultKind.DISK_FULL).during(Duration.ofSeconds(4)));

@@ -264,6 +264,6 @@ class ScheduleTest {
         Plan plan = PlanText.read("ariadne-plan 1\nscenario sim\nseed 1\nknob scheduling fair\nend\n");
 
         assertThatThrownBy(() -> Plays.replay(plan, COUNTING))
-                .hasMessage("The knob scheduling must be random, planned or legacy, but is 'fair'.");
+                .hasMessage("The knob scheduling must be random or planned, but is 'fair'.");
     }
 }

@@ -86,14 +86,12 @@ class ReleasedFindingsTest {
     }
 
     @Test
-    void old_plan_continues_past_its_accepted_finding_but_not_past_another_bug_with_that_wording() {
+    void old_plan_does_not_continue_past_another_bug_with_the_wording_of_an_accepted_one() {
         String plan = "plan=" + RELEASED.resolve("stock-after-lost.plan");
-        assertThat(job("lost stock", plan)).singleElement().asString().contains("[stock]");
 
-        assertThat(job("lost", "accept=true")).isEmpty();
-        assertThat(job("lost stock", plan)).singleElement().asString().contains("[stock]");
-        assertThat(job("lost", plan)).isEmpty();
-        assertThat(job("lost doubled", plan)).singleElement().asString().contains("but was: 2");
+        assertThat(job("stock", plan)).singleElement().asString().contains("[stock]");
+        assertThat(job("doubled", plan)).singleElement().asString().contains("but was: 2");
+        assertThat(job("", plan)).isEmpty();
     }
 
     @Test

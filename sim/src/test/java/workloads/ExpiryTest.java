@@ -24,7 +24,6 @@ import services.Runs;
 @Tag("live")
 class ExpiryTest {
     private static final Runs RUNS = new Runs(ExpiryTest.class);
-    private static final String AWAITS = "knob workload.awaited-expiry true";
     private static final List<String> MODES = List.of(
             "timer", "access", "rare access", "insertion", "never", "wrong comparison", "reconnect", "no entries");
 
@@ -55,21 +54,20 @@ class ExpiryTest {
     }
 
     /** In seed 5, the system idles. */
-    private static Sim replay(String method, String mode, String knob) throws IOException {
+    private static Sim replay(String method, String mode) throws IOException {
         String plan = """
                 ariadne-plan 1
                 scenario sim
                 seed 5
                 knob mode %d
-                %s
                 fault 2000000000 cut-link from=2 to=1 for=4000000000
                 end
                 """;
-        return RUNS.plan(method, PlanText.read(plan.formatted(MODES.indexOf(mode), knob)));
+        return RUNS.plan(method, PlanText.read(plan.formatted(MODES.indexOf(mode))));
     }
 
-    private static Sim run(String method, String mode, String knob) throws IOException {
-        Sim run = replay(method, mode, knob);
+    private static Sim run(String method, String mode) throws IOException {
+        Sim run = replay(method, mode);
         assertThat(Runs.describe(run)).isEqualTo("passed");
         return run;
     }
@@ -77,13 +75,13 @@ class ExpiryTest {
     @ParameterizedTest
     @ValueSource(strings = {"timer", "access", "rare access", "insertion"})
     void entries_that_expire_after_ten_minutes_are_not_a_leak(String mode) throws Exception {
-        assertThat(run("server", mode, AWAITS).warnings()).isEmpty();
+        assertThat(run("server", mode).warnings()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"never", "wrong comparison", "reconnect"})
     void entries_that_do_not_expire_are_a_leak(String mode) throws Exception {
-        assertThat(run("server", mode, AWAITS).warnings())
+        assertThat(run("server", mode).warnings())
                 .singleElement()
                 .asString()
                 .startsWith("GROWTH: workloads.FailureLog.failedAt on proxy has");
@@ -91,22 +89,14 @@ class ExpiryTest {
 
     @Test
     void run_without_growth_does_not_wait() throws Exception {
-        assertThat(run("server", "no entries", AWAITS).world().now())
+        assertThat(run("server", "no entries").world().now())
                 .isLessThan(ofMinutes(2).toNanos());
     }
 
     @Test
-    void plan_without_the_knob_does_not_wait() throws Exception {
-        Sim run = run("server", "timer", "");
-
-        assertThat(run.world().now()).isLessThan(ofMinutes(2).toNanos());
-        assertThat(run.warnings()).singleElement().asString().startsWith("GROWTH");
-    }
-
-    @Test
     void wait_does_not_fail_a_test_whose_login_expires() throws Exception {
-        assertThat(run("serverWithLogin", "timer", AWAITS).warnings()).isEmpty();
-        assertThat(run("serverWithLogin", "never", AWAITS).warnings())
+        assertThat(run("serverWithLogin", "timer").warnings()).isEmpty();
+        assertThat(run("serverWithLogin", "never").warnings())
                 .singleElement()
                 .asString()
                 .startsWith("GROWTH");
@@ -131,7 +121,7 @@ class ExpiryTest {
 
     @Test
     void embedded_store_waits_before_it_is_reopened() throws Exception {
-        assertThat(run("embedded", "timer", AWAITS).warnings()).isEmpty();
-        assertThat(Runs.describe(replay("embedded", "never", AWAITS))).startsWith("Growth after faults");
+        assertThat(run("embedded", "timer").warnings()).isEmpty();
+        assertThat(Runs.describe(replay("embedded", "never"))).startsWith("Growth after faults");
     }
 }

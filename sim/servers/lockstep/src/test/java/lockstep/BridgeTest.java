@@ -3,7 +3,6 @@ package lockstep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -11,7 +10,6 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.RelayedConnection;
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
@@ -134,7 +132,7 @@ class BridgeTest {
     }
 
     @Test
-    void wait_polls_the_server_unless_it_replays_an_earlier_plan() {
+    void wait_polls_the_server() {
         List<Long> queries = new ArrayList<>();
         Function<RunSpec, Sim> run = spec -> {
             queries.clear();
@@ -146,11 +144,6 @@ class BridgeTest {
 
         assertThat(run.apply(RunSpec.replaying(plan)).plan()).isEqualTo(plan);
         assertThat(queries).isEqualTo(polls);
-
-        Plan earlier = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.equals(Knob.POLLED_FALLBACK.label)));
-        assertThat(run.apply(RunSpec.replaying(earlier)).plan().knobs())
-                .containsEntry(Knob.POLLED_FALLBACK.label, "false");
-        assertThat(queries).hasSizeGreaterThan(100);
     }
 
     private static void awaitClock(Sim sim, List<Long> queries) {

@@ -14,15 +14,12 @@ class KnobReferenceTest {
     @Test
     void the_manual_matches_the_declarations_of_the_knobs() throws IOException {
         String rows = EDITABLE.stream().map(KnobReferenceTest::row).collect(Collectors.joining());
-        GeneratedPage.checkTable(
-                "plans.md",
-                getClass(),
-                "| knob | effect | new run | plan without the knob |\n|---|---|---|---|\n" + rows);
+        GeneratedPage.checkTable("plans.md", getClass(), "| knob | effect | default |\n|---|---|---|\n" + rows);
     }
 
     private static String row(Knob knob) {
-        return "| `%s` | %s | %s | %s |\n"
-                .formatted(knob.label, knob.effect, knob.forNewRun.description, knob.forOldPlan.description)
+        return "| `%s` | %s | %s |\n"
+                .formatted(knob.label, knob.effect, knob.byDefault.description)
                 .replace("  ", " ");
     }
 }

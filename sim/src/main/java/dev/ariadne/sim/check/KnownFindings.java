@@ -61,26 +61,20 @@ public record KnownFindings(Map<String, String> knobs) {
      * The knobs that make a finding known. Saved plans have them, so their names must not change.
      *
      * @param exact names the finding with its own evidence
-     * @param ofWording names any finding with the same wording. Only the plans of version 0.6.0 have this knob.
      * @param ofPlace names any finding of the same check and line
      */
-    record Knobs(String exact, String ofWording, String ofPlace, boolean hasPlace) {
+    record Knobs(String exact, String ofPlace, boolean hasPlace) {
         static Knobs of(String name, Throwable where, List<StackTraceElement> stack) {
             String line = Frames.firstOutsideJdk(stack)
                     .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
                     .orElse("");
             StringBuilder evidence = new StringBuilder(" with evidence ");
-            StringBuilder wording = new StringBuilder(" ");
+
             for (Throwable each : withGrouped(where)) {
-                String words = Wording.of(each);
-                evidence.append(Evidence.identify(each, words)).append(linesOf(each));
-                wording.append(words).append(linesOf(each));
+
+                evidence.append(Evidence.identify(each, Wording.of(each))).append(linesOf(each));
             }
-            return new Knobs(
-                    knobFor(name + line + evidence),
-                    knobFor(name + line + wording),
-                    knobFor(name + line),
-                    !line.isEmpty());
+            return new Knobs(knobFor(name + line + evidence), knobFor(name + line), !line.isEmpty());
         }
 
         /** Returns a failure, followed by the failures that JUnit has grouped in it. */
@@ -105,16 +99,11 @@ public record KnownFindings(Map<String, String> knobs) {
         }
 
         Optional<String> firstIn(KnownFindings known) {
-            return Stream.of(exact, ofWording, ofPlace).filter(known::contains).findFirst();
+            return Stream.of(exact, ofPlace).filter(known::contains).findFirst();
         }
 
         boolean isRejectedIn(KnownFindings known) {
-            return known.rejected().contains(exact) || known.rejected().contains(ofWording);
-        }
-
-        /** Returns the key under which a run keeps a finding that a knob has matched. Different bugs with one wording must stay separate. */
-        String keyFor(String matched) {
-            return matched.equals(ofWording) ? exact : matched;
+            return known.rejected().contains(exact);
         }
 
         /** Without a place, the knob for any evidence would cover unrelated findings. */

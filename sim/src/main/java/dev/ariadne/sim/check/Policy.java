@@ -29,9 +29,7 @@ public record Policy(
         WATCHING,
         WITH_WORKLOAD,
         /** All checks are off, even those that the test requests, so that a reference run reaches its measurements. */
-        REFERENCE,
-        /** The run reports only the most specific symptom of each bug. A plan of an earlier release must still end at its first alarm. */
-        MERGING
+        REFERENCE
     }
 
     /** Returns the policy at the start of a run. */

@@ -42,7 +42,7 @@ public final class Verdict {
     /** The first question for each check and evidence. */
     private final Map<String, PassedFinding> questions = new LinkedHashMap<>();
 
-    /** The known findings that have occurred, by {@link Knobs#keyFor}. */
+    /** The known findings that have occurred, by their knobs. */
     private final Map<String, PassedFinding> deferred = new LinkedHashMap<>();
 
     /** The warnings that do not come from a check or that follow the violation, and the failure that such a warning has replaced. */
@@ -167,10 +167,6 @@ public final class Verdict {
         return ignored.getOrDefault(text, 0L);
     }
 
-    boolean hasPassedAlarm() {
-        return !passedChecks.isEmpty();
-    }
-
     boolean hasPassedAssertion() {
         return hasPassedAssertion;
     }
@@ -254,9 +250,8 @@ public final class Verdict {
         } else if (!now.policy.ignores(check.title, seen.detail())) {
             passedChecks.add(check);
             hasPassedAssertion |= check == GenericCheck.SWALLOWED_ASSERTION;
-            if (!now.policy.known().failTest() || now.policy.is(Mode.MERGING)) {
-                mergeTargets.put(check, seen);
-            }
+
+            mergeTargets.put(check, seen);
         }
     }
 
@@ -342,7 +337,7 @@ public final class Verdict {
         Optional<String> known = knobs.firstIn(now.policy.known());
         if (known.isPresent()) {
             deferred.putIfAbsent(
-                    knobs.keyFor(known.get()),
+                    known.get(),
                     new PassedFinding(Kind.KNOWN, false, now.violation(name, detail), where, null, known.get()));
         } else if (newFinding == null && failed == null && !now.policy.ignores(name, detail)) {
             newFinding = knobs;

@@ -225,10 +225,10 @@ final class DiskCalls {
 
     /** Truncates a file that is already empty. Linux treats that as a modification. */
     void truncatedEmpty(SimFile file, long start, long end) {
-        if (world.variations().separateSystemCalls()) {
-            touch(file, end);
-            watches.modified(file);
-        }
+
+        touch(file, end);
+        watches.modified(file);
+
         if (linux != null) {
             linux.changed(file, new Change.OfFile(start, end, 0, 0, null, 0, 0, true));
         }

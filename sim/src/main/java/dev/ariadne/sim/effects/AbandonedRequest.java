@@ -130,7 +130,6 @@ final class AbandonedRequest {
     /** A further row that differs from a usual one only in numbers, such as its ordinal, does not show that anything was undone. */
     private boolean isDuplicate(Row extra, Effect base) {
         return !hasDeclaredStatus(extra)
-                && !specification.settings.hasRulesOfRelease06()
                 && base.owned().combine(actual, BigDecimal::min).rows().anyMatch(extra::differsOnlyInNumbersFrom);
     }
 
@@ -150,7 +149,7 @@ final class AbandonedRequest {
                 .map(AbandonedRequest::amountOf)
                 .toList();
         // A refund may have several parts.
-        if (!specification.settings.hasRulesOfRelease06() && sumOf(amounts).compareTo(sumOf(offsets)) == 0) {
+        if (sumOf(amounts).compareTo(sumOf(offsets)) == 0) {
             return Collections.frequency(amounts, Optional.empty()) <= Collections.frequency(offsets, Optional.empty())
                     && (sumOf(amounts).signum() > 0 || amounts.size() <= offsets.size());
         }
@@ -191,8 +190,7 @@ final class AbandonedRequest {
 
     /** A status may be a number too, but any other number must be restored. */
     private boolean differsInNumber(Row marked, Row earlier) {
-        Set<String> statuses = specification.settings.hasRulesOfRelease06() ? Collections.emptySet() : marksOf(marked);
-        return Sets.difference(marked.differences(earlier), statuses).stream()
+        return Sets.difference(marked.differences(earlier), marksOf(marked)).stream()
                 .anyMatch(column -> StoredRow.IS_NUMBER.test(earlier.valueOf(column)));
     }
 

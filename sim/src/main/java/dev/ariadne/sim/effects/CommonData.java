@@ -96,9 +96,7 @@ final class CommonData {
 
     /** Returns the wrong part of the excess. A fault may add to the data that no request changes. */
     private Counts classifyExcess(Counts excess) {
-        if (specification.settings.hasRulesOfRelease06()) {
-            return excess;
-        }
+
         Set<String> incomplete = excess.times(-1).positive().places();
         Set<String> external = snapshot.unowned.stream()
                 .filter(row -> row.kind != Table.Kind.ROWS)

@@ -135,7 +135,7 @@ final class Comparison {
     /** A higher number may be a count of attempts, or the status of an abandoned request. The last response decides which is tried first. */
     private boolean explainsByFault(
             Operation operation, List<Snapshot.Owned> rows, List<Effect> permitted, AbandonedRequest abandoned) {
-        if (disturbance == Disturbance.NONE || operation.isRace || specification.settings.hasRulesOfRelease06()) {
+        if (disturbance == Disturbance.NONE || operation.isRace) {
             return false;
         }
         findings.suspects.add(operation);
@@ -166,7 +166,7 @@ final class Comparison {
         List<Effect> bases = abandoned.bases();
         if (bases.isEmpty()) {
             return false;
-        } else if (abandoned.isDeclared() || specification.settings.hasRulesOfRelease06()) {
+        } else if (abandoned.isDeclared()) {
             warnings.excuses.put(abandoned.describe(), operation.id);
         } else {
             findings.questions.add(abandoned.question(bases.get(0)));

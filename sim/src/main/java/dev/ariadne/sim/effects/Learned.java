@@ -48,9 +48,6 @@ public final class Learned implements Serializable {
     /** The shared columns that equal operations change equally, but whose names suggest that they count attempts or allocate keys. */
     final Set<String> sharedBookkeeping = new TreeSet<>();
 
-    /** Whether all trials have recorded their changes of those columns. */
-    boolean hasWatchedBookkeeping = true;
-
     /** The rows that an operation has between its commits. Only the learning run records them, because races need none. */
     final Set<Row> passingRows = new LinkedHashSet<>();
 
@@ -80,9 +77,7 @@ public final class Learned implements Serializable {
     /** Selects the data that can be compared. Only trials with pauses must agree, because a request can otherwise overtake background work. */
     void complete(Settings settings, Set<String> changedMeanwhile) {
         List<TrialGroup> groups = Trial.byOrder(trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
-        if (!settings.hasRulesOfRelease06()) {
-            masks.learnVaryingNames(groups);
-        }
+        masks.learnVaryingNames(groups);
         masks.learn(groups).learn(Trial.byOrder(trials, pace -> pace == Trial.Pace.NO_PAUSE));
         Set<String> places = new TreeSet<>(changedMeanwhile);
         trials.forEach(trial -> places.addAll(trial.common.places()));
@@ -144,7 +139,7 @@ public final class Learned implements Serializable {
         if (changes.stream().flatMap(Counts::rows).anyMatch(masks::isBookkeeping)
                 || (Vocabulary.SEQUENCE.matches(place)
                         && changes.stream().flatMap(Counts::rows).allMatch(Row::isNumber))) {
-            if (isRegular && !hasChangedMeanwhile && hasWatchedBookkeeping) {
+            if (isRegular && !hasChangedMeanwhile) {
                 sharedBookkeeping.add(place);
             } else {
                 skipped.put(place, hasChangedMeanwhile ? IN_BACKGROUND : IRREGULAR);

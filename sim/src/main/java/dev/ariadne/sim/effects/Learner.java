@@ -146,9 +146,7 @@ public final class Learner {
             learned.lateTables.addAll(ofOwners.tables());
             previous = latest;
             Counts ofCommon = compared(now.common().minus(last.common()));
-            if (!settings.hasRulesOfRelease06()) {
-                learned.lateTables.addAll(ofCommon.filter(Row::isNumber).tables());
-            }
+            learned.lateTables.addAll(ofCommon.filter(Row::isNumber).tables());
             latest = ofCommon.places();
             for (String place : latest) {
                 lastChanges.put(place, age);
@@ -252,9 +250,7 @@ public final class Learner {
         idle(wait);
         Snapshot end = observer.snapshot();
         learned.trials.subList(first, learned.trials.size()).forEach(trial -> trial.rows = end.rowsOf(trial.operation));
-        if (!settings.hasRulesOfRelease06()) {
-            learned.rounding.learn(learned.trials);
-        }
+        learned.rounding.learn(learned.trials);
     }
 
     /** The trials of a pass share their pauses: each sends its first requests before any sends its next ones. */
@@ -264,10 +260,7 @@ public final class Learner {
                         .anyMatch(trial -> !learned.skipped
                                 .keySet()
                                 .containsAll(compared(trial.common).places()));
-        if (!watchesCommon && learned.trials.stream().anyMatch(this::changesSharedBookkeeping)) {
-            watchesCommon = service.watchesSharedBookkeeping();
-            learned.hasWatchedBookkeeping = watchesCommon;
-        }
+        watchesCommon = watchesCommon || learned.trials.stream().anyMatch(this::changesSharedBookkeeping);
         List<Trial> trials = new ArrayList<>();
         while (trials.size() < TRIALS_MIN) {
             orders.forEach(order -> trials.add(new Trial(service.newOperation(), order, pace)));

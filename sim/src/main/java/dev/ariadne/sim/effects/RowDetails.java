@@ -43,13 +43,12 @@ final class RowDetails {
         compareReferences(operation, rows, matches);
         warnings.compareResponses(operation, matches);
         warnings.compareUpdateTimes(operation, snapshot.rowsOf(operation), matches);
-        if (!specification.settings.hasRulesOfRelease06()) {
-            if (trials.size() == matches.size()) {
-                compareExactly(operation, trials);
-                compareDates(operation, rows, trials);
-            }
-            duplicates.collect(operation, snapshot.rowsOf(operation), trials);
+
+        if (trials.size() == matches.size()) {
+            compareExactly(operation, trials);
+            compareDates(operation, rows, trials);
         }
+        duplicates.collect(operation, snapshot.rowsOf(operation), trials);
     }
 
     private void compareReferences(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {

@@ -32,9 +32,6 @@ public interface Service {
 
     Disturbance disturbance();
 
-    /** Returns whether the trials also wait for changes of shared columns such as a version. The plans of version 0.6.0 have no such waits. */
-    boolean watchesSharedBookkeeping();
-
     void idle(Duration time);
 
     /** Returns the number of events so far, which measures the cost of the run. */

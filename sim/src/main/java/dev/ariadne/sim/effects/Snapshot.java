@@ -60,10 +60,9 @@ final class Snapshot {
                                     .flatMap(Set::stream)),
                             users);
         }
-        if (reader.decodesData()) {
-            for (String id : List.copyOf(owned.keySet())) {
-                Repetitions.removeFrom(owned.get(id));
-            }
+
+        for (String id : List.copyOf(owned.keySet())) {
+            Repetitions.removeFrom(owned.get(id));
         }
         // Most shared rows never change, and an unchanged row is not linked to the rows of an operation.
         for (StoredRow row :
@@ -133,8 +132,8 @@ final class Snapshot {
     }
 
     private Counts repetitionsIn(Stream<StoredRow> rows) {
-        List<StoredRow> requests = rows.filter(row -> row.origin == Table.Origin.STUB && reader.decodesData())
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<StoredRow> requests =
+                rows.filter(row -> row.origin == Table.Origin.STUB).collect(Collectors.toCollection(ArrayList::new));
         return Counts.of(Repetitions.removeFrom(requests).stream().map(this::rename));
     }
 

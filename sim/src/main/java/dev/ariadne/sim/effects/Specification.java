@@ -171,8 +171,7 @@ final class Specification {
     /** Returns the part of the common data that {@link #maskCommon} omits because of its names. */
     Counts bookkeepingIn(Counts common) {
         List<Map.Entry<Row, BigDecimal>> terms = new ArrayList<>();
-        Counts compared = common.filter(
-                row -> !isSkipped(row) && learned.hasWatchedBookkeeping && !settings.hasRulesOfRelease06());
+        Counts compared = common.filter(row -> !isSkipped(row));
         compared.map(masks::applyExactly).entries().forEach((row, count) -> {
             if (isBookkeeping(row)) {
                 terms.add(Map.entry(row, count));

@@ -43,7 +43,7 @@ final class StoreReader {
     /** The columns whose format is unknown, with the kinds of their tables. */
     final Map<String, Table.Kind> unreadable = new TreeMap<>();
 
-    private final @Nullable Formats formats;
+    private final Formats formats = new Formats();
     private final Map<String, Parsed> parsed = new HashMap<>();
 
     /** The values of a row, and the keys of the parents that {@link ForeignKeys} has found. */
@@ -61,7 +61,7 @@ final class StoreReader {
 
     StoreReader(Settings settings) {
         this.settings = settings;
-        formats = settings.decodesData() ? new Formats() : null;
+
         // A service may change the case and the separators of an ID, for example in the slug of a title.
         id = Pattern.compile("(?i)" + settings.workload().replaceAll("[^\\p{L}\\d]+", "[\\\\W_]{0,3}")
                 + "[\\W_]?(\\d{5})(?!\\d|\\p{XDigit}{3}-\\p{XDigit}{4}-)");
@@ -269,10 +269,6 @@ final class StoreReader {
 
     boolean isFurther(String table) {
         return furtherTables.contains(table);
-    }
-
-    boolean decodesData() {
-        return settings.decodesData();
     }
 
     private String idOf(MatchResult found) {

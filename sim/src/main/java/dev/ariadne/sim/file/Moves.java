@@ -4,7 +4,6 @@ import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
-import dev.ariadne.sim.file.SimFiles.IoRun;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -55,24 +54,6 @@ final class Moves {
         tree = files.tree();
     }
 
-    /** Runs one system call, which is a disk call of its own unless {@link #group} has begun one. */
-    private void systemCall(IoRun call) throws IOException {
-        query(() -> {
-            call.run();
-            return this;
-        });
-    }
-
-    /** Like {@link #systemCall}, for a call with a result. */
-    private <T> T query(IoCall<T> call) throws IOException {
-        return tree.variations().separateSystemCalls() ? files.call(call) : call.run();
-    }
-
-    /** Runs several system calls. In the plans of earlier releases, they share one disk call. */
-    private <T> T group(IoCall<T> calls) throws IOException {
-        return tree.variations().separateSystemCalls() ? calls.run() : files.call(calls);
-    }
-
     void move(String source, String target, CopyOption... options) throws IOException {
         if (Arrays.asList(options).contains(StandardCopyOption.ATOMIC_MOVE)) {
             files.run(() -> {
@@ -81,23 +62,21 @@ final class Moves {
             });
             return;
         }
-        group(() -> {
-            checkMoveOptions(options);
-            Target found =
-                    query(() -> examine(target, Lookups.run(() -> tree.attributes(source, false)), List.of(options)));
-            if (found == Target.REPLACED) {
-                deleteReplaced(target);
-            }
-            if (found != Target.IS_SOURCE) {
-                systemCall(() -> files.rename(source, target));
-            }
-            return found;
-        });
+
+        checkMoveOptions(options);
+        Target found =
+                files.call(() -> examine(target, Lookups.run(() -> tree.attributes(source, false)), List.of(options)));
+        if (found == Target.REPLACED) {
+            deleteReplaced(target);
+        }
+        if (found != Target.IS_SOURCE) {
+            files.run(() -> files.rename(source, target));
+        }
     }
 
     private void deleteReplaced(String target) throws IOException {
         try {
-            systemCall(() -> files.delete(target));
+            files.run(() -> files.delete(target));
         } catch (NoSuchFileException e) {
             if (!IGNORES_VANISHED_TARGET) {
                 throw e;
@@ -127,23 +106,15 @@ final class Moves {
 
     private void copy(String source, String target, List<CopyOption> asked) throws IOException {
         boolean follows = !asked.contains(LinkOption.NOFOLLOW_LINKS);
-        Examined found = group(() -> {
-            Examined both = query(() -> {
-                Attributes from = copiedAttributes(source, follows);
-                return new Examined(from, examine(target, from, asked));
-            });
-            if (both.target == Target.MISSING) {
-                create(target, source, () -> both.source, asked);
-            } else if (both.target == Target.REPLACED) {
-                deleteReplaced(target);
-            }
-            return both;
+        Examined found = files.call(() -> {
+            Attributes from = copiedAttributes(source, follows);
+            return new Examined(from, examine(target, from, asked));
         });
-        if (found.target == Target.REPLACED) {
-            group(() -> {
-                create(target, source, () -> copiedAttributes(source, follows), asked);
-                return this;
-            });
+        if (found.target == Target.MISSING) {
+            create(target, source, () -> found.source, asked);
+        } else if (found.target == Target.REPLACED) {
+            deleteReplaced(target);
+            create(target, source, () -> copiedAttributes(source, follows), asked);
         }
     }
 
@@ -160,7 +131,7 @@ final class Moves {
     private void create(String target, String source, IoCall<Attributes> ofSource, List<CopyOption> options)
             throws IOException {
         List<DiskContent> opened = new ArrayList<>();
-        Attributes from = query(() -> {
+        Attributes from = files.call(() -> {
             Attributes found = ofSource.run();
             int permissions = found.stamps().permissions();
             if (found.kind() == Kind.DIRECTORY) {
@@ -177,15 +148,11 @@ final class Moves {
             fill(opened.get(0), opened.get(1));
         }
         if (options.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-            systemCall(() -> copyAttributes(target, source, from, !options.contains(LinkOption.NOFOLLOW_LINKS)));
+            files.run(() -> copyAttributes(target, source, from, !options.contains(LinkOption.NOFOLLOW_LINKS)));
         }
     }
 
     private void fill(DiskContent from, DiskContent to) throws IOException {
-        if (!tree.variations().separateSystemCalls()) {
-            copyBytes(from, to);
-            return;
-        }
         try {
             files.run(() -> copyBytes(from, to));
         } catch (IOException e) {

@@ -7,7 +7,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The work that the clients of one or more runs have done. An attempt may contain recorded operations, or be part of one. */
 @Internal
-public record OperationCounts(long requests, long completed, long failed,  RecordedCounts recorded) {
+public record OperationCounts(long requests, long completed, long failed, RecordedCounts recorded) {
     public static final OperationCounts NONE = new OperationCounts(0, 0, 0, RecordedCounts.NONE);
 
     public OperationCounts plus(OperationCounts other) {
@@ -15,7 +15,6 @@ public record OperationCounts(long requests, long completed, long failed,  Recor
                 requests + other.requests,
                 completed + other.completed,
                 failed + other.failed,
-                
                 recorded.plus(other.recorded));
     }
 
@@ -25,7 +24,7 @@ public record OperationCounts(long requests, long completed, long failed,  Recor
         counts.put("client requests", requests);
         counts.put("completed " + noun, completed);
         counts.put("failed " + noun, failed);
-        
+
         counts.values().removeIf(count -> count == 0);
         return counts;
     }

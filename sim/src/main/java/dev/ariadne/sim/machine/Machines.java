@@ -29,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +62,6 @@ public final class Machines {
     private final Set<String> warnings = new LinkedHashSet<>();
     private Checks checks;
     private boolean interleavesFields;
-    private BooleanSupplier providesTemporaryDirectory = () -> false;
     private @Nullable HttpProbe probe;
 
     public Machines(World world, Supervisor supervisor, SimNetwork network) {
@@ -130,15 +128,6 @@ public final class Machines {
 
     Checks checks() {
         return checks;
-    }
-
-    /** Sets the condition under which a test's machine gets the build's temporary directory. It is evaluated only if a machine lacks that directory. */
-    public void provideTemporaryDirectoryIf(BooleanSupplier condition) {
-        providesTemporaryDirectory = condition;
-    }
-
-    boolean providesTemporaryDirectory() {
-        return providesTemporaryDirectory.getAsBoolean();
     }
 
     /** Allows thread switches before field accesses on machines that are added from now on. */

@@ -139,7 +139,7 @@ public final class PlanText {
             if (scenario == null || seed == null) {
                 throw new IllegalArgumentException("the " + (seed == null ? "seed" : "scenario") + " is missing");
             }
-            return new Plan(scenario, seed, knobs, faults, operations, reseeds);
+            return new Plan(scenario, seed, PlanMigration.apply(knobs), faults, operations, reseeds);
         }
 
         private void readLine(String line) {

@@ -88,7 +88,6 @@ public record RunSpec(Plan given, Branch branch) {
     /** Returns the run that has only the seed, the reseeds and the variations of a plan, for a scenario that injects the plan's faults itself. */
     public static RunSpec ofRandomness(Plan plan) {
         return new RunSpec(ofSeed(plan.seed()).given.withReseeds(plan.reseeds()), new Branch.Fresh())
-                .with(Knob.SYSTEM_CALLS, plan.knob(Knob.SYSTEM_CALLS))
                 .withKnobs(Maps.filterKeys(plan.knobs(), RunSpec::isOfVariations));
     }
 
@@ -385,7 +384,7 @@ public record RunSpec(Plan given, Branch branch) {
         return Boolean.parseBoolean(given.knob(Knob.REQUEST_RACES));
     }
 
-    /** Returns whether a saved plan belongs to a test that checks its effects. A plan of version 0.6 does not count, because its hash needs a warm-up. */
+    /** Returns whether a saved plan belongs to a test that checks its effects. */
     public static boolean replaysWithoutWarmUp(Plan plan) {
         return plan.has(Knob.LEARNING_BEFORE_RACES);
     }
@@ -454,16 +453,13 @@ public record RunSpec(Plan given, Branch branch) {
 
     // The settings of a run
 
-    /**
-     * Returns whether the run uses the current default settings. If a saved plan lacks a setting, its run behaves as runs did before that setting was
-     * introduced.
-     */
+    /** Returns whether the seed chooses the settings of the run, instead of a plan. */
     public boolean picksSettings() {
         return !(branch instanceof Branch.Continued || branch instanceof Branch.Replay);
     }
 
     public Scheduling scheduling() {
-        return Scheduling.parse(picksSettings() ? Knob.SCHEDULING.forNewRun.value : given.knob(Knob.SCHEDULING));
+        return picksSettings() ? Scheduling.RANDOM : Scheduling.parse(given.knob(Knob.SCHEDULING));
     }
 
     /**
@@ -472,13 +468,13 @@ public record RunSpec(Plan given, Branch branch) {
      * @throws IllegalArgumentException if the plan has another value
      */
     public boolean isOn(Knob knob) {
-        Knob.Default rule = picksSettings() ? knob.forNewRun : knob.forOldPlan;
-        boolean byDefault = switch (rule) {
+
+        boolean byDefault = switch (knob.byDefault) {
             case ODD_SEEDS -> seed() % 2 != 0;
             case EVERY_SIXTEENTH_SEED -> Math.floorMod(seed(), 16) == 5;
-            case VARIED_RUNS -> isVaried();
-            case PLANS_OF_RELEASE_04 -> predatesSavedKnobs();
-            default -> Boolean.parseBoolean(rule.value);
+            case NEW_RUNS -> picksSettings();
+            case NEW_VARIED_RUNS -> picksSettings() && isVaried();
+            default -> Boolean.parseBoolean(knob.byDefault.value);
         };
         return isOn(knob.label, byDefault);
     }
@@ -487,16 +483,6 @@ public record RunSpec(Plan given, Branch branch) {
         String value = given.knobs().getOrDefault(name, Boolean.toString(byDefault));
         checkArgument(value.matches("true|false"), "The knob %s must be true or false, but is '%s'.", name, value);
         return Boolean.parseBoolean(value);
-    }
-
-    /** Since version 0.5, each saved plan with faults has a knob that describes its run. A plan without any knob is handwritten. */
-    private boolean predatesSavedKnobs() {
-        return !given.faults().isEmpty()
-                && !given.knobs().isEmpty()
-                && !isDense()
-                && !given.has(Knob.SERIES_IN_WINDOWS)
-                && given.knobs().keySet().stream()
-                        .noneMatch(name -> Knob.isSaved(name) || Knob.isOfWorkloads(name) || isOfCostlySweep(name));
     }
 
     // Generating faults

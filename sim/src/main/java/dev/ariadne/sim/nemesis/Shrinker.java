@@ -137,10 +137,12 @@ public final class Shrinker {
             };
         }
 
-        /** Returns the knobs that may be removed. */
+        /** Returns the knobs that may be removed. Without one of the others, a run would be different instead of simpler. */
         private static List<String> optionalKnobs(Plan plan) {
             return plan.knobs().keySet().stream()
-                    .filter(name -> !Knob.mustStay(name))
+                    .filter(name -> !Knob.isOfWorkloads(name)
+                            && !Knob.FILESYSTEM.matches(name)
+                            && !Knob.SCHEDULING.matches(name))
                     .toList();
         }
 

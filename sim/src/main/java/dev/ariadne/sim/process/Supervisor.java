@@ -311,8 +311,12 @@ public final class Supervisor {
 
     private void losePower(SimProcess process) {
         network.unregister(process.id());
-        
-        process.disk().crash(world.now(), Crash.POWER_FAILURE, world.draws("disk.crash.down", process.id(), process.incarnations()));
+
+        process.disk()
+                .crash(
+                        world.now(),
+                        Crash.POWER_FAILURE,
+                        world.draws("disk.crash.down", process.id(), process.incarnations()));
         world.trace().tell(world.now(), EventKind.POWER_LOSS, process.id(), process.id(), "while down");
     }
 

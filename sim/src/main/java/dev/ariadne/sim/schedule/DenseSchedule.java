@@ -35,9 +35,6 @@ public final class DenseSchedule {
     private final int randomRounds;
     private final Draws draws;
 
-    /** Is false only for the plans of earlier releases. */
-    private final boolean isCalmAfterRounds;
-
     /** From 1/4 to 2. Some races need two holds, and others need an undisturbed second thread. */
     private final double holdsPerOperation;
 
@@ -52,9 +49,9 @@ public final class DenseSchedule {
     private final Map<Integer, Integer> librarySites = new TreeMap<>();
 
     /** @param randomRounds the number of first rounds whose switches the seed generates, even in a planned schedule */
-    DenseSchedule(World world, DenseStyle style, OptionalInt randomRounds, boolean isCalmAfterRounds) {
+    DenseSchedule(World world, DenseStyle style, OptionalInt randomRounds) {
         this.world = world;
-        this.isCalmAfterRounds = isCalmAfterRounds;
+
         this.style = style;
         this.randomRounds = randomRounds.orElse(-1);
         draws = world.draws("schedule.dense");
@@ -78,7 +75,7 @@ public final class DenseSchedule {
 
     /** Returns whether the run is outside its rounds, where no thread may be stalled. */
     public boolean isCalm() {
-        return isCalmAfterRounds && !isInRounds;
+        return !isInRounds;
     }
 
     boolean isInRandomRounds() {

@@ -4,11 +4,6 @@ import java.util.Locale;
 
 /** The source of a run's thread switches. A plan stores it in a knob. */
 public enum Scheduling {
-    /**
-     * Random preemptions at the original, smaller set of switch points. Plans without the scheduling knob use this mode, so its behaviour must never
-     * change.
-     */
-    LEGACY,
     /** Random preemptions, holds and spurious wake-ups from the seed. */
     RANDOM,
     /** Only the holds and spurious wake-ups that the plan lists. */
@@ -25,7 +20,6 @@ public enum Scheduling {
                 return scheduling;
             }
         }
-        throw new IllegalArgumentException(
-                "The knob scheduling must be random, planned or legacy, but is '" + label + "'.");
+        throw new IllegalArgumentException("The knob scheduling must be random or planned, but is '" + label + "'.");
     }
 }

@@ -70,8 +70,8 @@ public final class HttpStub {
 
     private record Route(String method, Pattern path, Response response) {}
 
-    /** A request on which the stub has acted, with its query and its body as they arrived. */
-    private record Effect(Request request, String rawPath, String rawBody, Response response) {}
+    /** A request on which the stub has acted, with its query as it arrived. */
+    private record Effect(Request request, String rawPath, Response response) {}
 
     private final Sim sim;
     private final Machine machine;
@@ -94,16 +94,16 @@ public final class HttpStub {
                 .property("sun.net.httpserver.nodelay", "true");
         errorAfterActing = new IntermittentFault("stub", "error-after-acting", sim.world(), machine);
         simulator.addInfrastructure(machine, () -> {});
-        simulator.addStore(name, () -> List.of(table(name, simulator.decodesData())));
+        simulator.addStore(name, () -> List.of(table(name)));
     }
 
-    private Table table(String name, boolean decodes) {
+    private Table table(String name) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (Effect effect : effects) {
             Map<String, String> row = new LinkedHashMap<>();
             row.put("method", effect.request.method);
-            row.put("path", decodes ? effect.rawPath : effect.request.path);
-            row.put("body", decodes ? effect.request.body : effect.rawBody);
+            row.put("path", effect.rawPath);
+            row.put("body", effect.request.body);
             row.put("response", effect.response.body);
             // The service may store an ID that it has found only in a header.
             effect.response.headers.forEach(header -> row.put("response_headers/" + header.name, header.value));
@@ -267,7 +267,7 @@ public final class HttpStub {
                 return first;
             }
         }
-        effects.add(new Effect(received, pathOf(target, target.getRawQuery()), body, response));
+        effects.add(new Effect(received, pathOf(target, target.getRawQuery()), response));
         Response sent = errorAfterActing.strikes() ? Response.of(503, "") : response;
         String text = method + " " + path + " " + body;
         var request = new CommitLog.Request(

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.schedule.Scheduling;
 
 /** Accounts for the processor time of one thread, and pauses the thread while its work takes simulated time. */
 final class Computation {
@@ -114,7 +113,7 @@ final class Computation {
 
     void beforeClockReading() {
         busy.readClock();
-        long pause = threads.scheduling() == Scheduling.LEGACY ? 0 : polling.pauseNanos(cpuNanos);
+        long pause = polling.pauseNanos(cpuNanos);
         if (pause > 0) {
             computeFor(pause);
         }
@@ -131,7 +130,7 @@ final class Computation {
     }
 
     private void charge(long nanos) {
-        if (nanos > 0 && thread.hasExtraPoints) {
+        if (nanos > 0) {
             computeFor(nanos);
         }
     }

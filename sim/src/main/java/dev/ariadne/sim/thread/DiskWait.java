@@ -26,7 +26,7 @@ final class DiskWait {
         boolean was = thread.inside;
         thread.inside = true;
         try {
-            if (thread.loaderDepth > 0 && thread.hasExtraPoints) {
+            if (thread.loaderDepth > 0) {
                 // The JVM may hold the lock of a class that it is linking, so no other thread may run meanwhile.
                 threads.host.useDisk(calls, () -> {});
                 return;

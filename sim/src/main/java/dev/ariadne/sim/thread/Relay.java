@@ -2,7 +2,6 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.thread.DriverContext;
 import dev.ariadne.sim.schedule.Schedule;
-import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.World;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,10 +49,6 @@ public final class Relay {
     private volatile boolean isRecalled;
 
     private volatile int mostInitializers;
-
-    public Relay(World world) {
-        this(world, new Schedule(world, Scheduling.LEGACY));
-    }
 
     public Relay(World world, Schedule schedule) {
         this.world = world;

@@ -19,12 +19,11 @@ public final class Draws implements RandomGenerator {
     /** Supplies the mask of the current {@link Reseed}; null if the stream never changes. */
     private final @Nullable LongSupplier mask;
 
-    
     private long count;
 
     Draws(long key, @Nullable LongSupplier mask) {
-this.key = key;
-this.mask = mask;
+        this.key = key;
+        this.mask = mask;
     }
 
     /** Creates a stream that needs no world, for example to generate a plan. See {@link World#draws}. */

@@ -13,8 +13,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * The {@linkplain Variation variations} of one run.
  *
  * <p>The seed of a <em>varied run</em> selects most of the variations. The plan of the finished run has a knob for each variation that has had an effect.
- * A plan without that knob gets the regular behaviour, so the plans of earlier releases keep their runs, and a shrinker resets a variation by removing
- * its knob.
+ * A plan without that knob gets the regular behaviour, so a shrinker resets a variation by removing its knob.
  */
 @Internal
 public final class Variations {
@@ -22,24 +21,15 @@ public final class Variations {
     private final Set<Variation> used = EnumSet.noneOf(Variation.class);
     private final Map<Variation, String> examples = new EnumMap<>(Variation.class);
     private final Consumer<Variation> onFirstUse;
-    private final Runnable onFirstSeparation;
-    private final boolean separatesSystemCalls;
-    private boolean hasSeparatedCalls;
 
     static Variations none() {
-        return new Variations(List.of(), variation -> {}, /* separatesSystemCalls= */ false, () -> {});
+        return new Variations(List.of(), variation -> {});
     }
 
-    /** The two listeners add the knobs to the run's plan. */
-    public Variations(
-            List<Variation> selected,
-            Consumer<Variation> onFirstUse,
-            boolean separatesSystemCalls,
-            Runnable onFirstSeparation) {
+    /** @param onFirstUse adds the variation's knob to the run's plan */
+    public Variations(List<Variation> selected, Consumer<Variation> onFirstUse) {
         this.selected.addAll(selected);
         this.onFirstUse = onFirstUse;
-        this.separatesSystemCalls = separatesSystemCalls;
-        this.onFirstSeparation = onFirstSeparation;
     }
 
     /** Returns whether the run has a variation, and adds it to the run's plan. Call this only where the result makes a difference. */
@@ -49,18 +39,6 @@ public final class Variations {
             onFirstUse.accept(variation);
         }
         return isSelected;
-    }
-
-    /**
-     * Returns whether an operation of the JDK consists of its real system calls. All real computers agree on them, so this is true in every new run. Call
-     * this only where the result makes a difference.
-     */
-    public boolean separateSystemCalls() {
-        if (separatesSystemCalls && !hasSeparatedCalls) {
-            hasSeparatedCalls = true;
-            onFirstSeparation.run();
-        }
-        return separatesSystemCalls;
     }
 
     /** Records the latest effect of a variation for a report, for example "/data was listed as c, a, b". */

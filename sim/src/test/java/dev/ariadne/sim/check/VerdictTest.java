@@ -29,7 +29,7 @@ class VerdictTest {
     private static final String PASSES = "passes";
     private static final String KNOWN = "true";
 
-    private static final Policy USUAL = Policy.of(new KnownFindings(Map.of()), Mode.WATCHING, Mode.MERGING);
+    private static final Policy USUAL = Policy.of(new KnownFindings(Map.of()), Mode.WATCHING);
     private static final Policy STRICT = USUAL.with(Mode.STRICT);
 
     private static final Observation OUTAGE = alarm(RECOVERY, CERTAIN);
@@ -120,12 +120,6 @@ class VerdictTest {
                         .gives(PASSES, "No recovery"),
                 when("an alarm that it implies", knowsOutage, OUTAGE, alarm(STUCK_THREAD, CERTAIN))
                         .gives(PASSES, "No recovery"),
-                when(
-                                "the same alarm in an old plan",
-                                Policy.of(knowsOutage.known(), Mode.WATCHING),
-                                OUTAGE,
-                                alarm(STUCK_THREAD, CERTAIN))
-                        .gives(PASSES, "No recovery", "Stuck thread"),
                 when("an outage after a known assertion", knowing(OPERATION_FAILS, KNOWN), OPERATION_FAILS, OUTAGE)
                         .gives(PASSES, FailureType.UNCAUGHT.label),
                 when(
@@ -180,7 +174,7 @@ class VerdictTest {
     /** Returns the policy of a later run, whose plan has the knob of a finding. */
     private static Policy knowing(Observation finding, String value) {
         String knob = decide(List.of(finding), STRICT).newFinding(false).orElseThrow();
-        return Policy.of(new KnownFindings(Map.of(knob, value)), Mode.WATCHING, Mode.MERGING);
+        return Policy.of(new KnownFindings(Map.of(knob, value)), Mode.WATCHING);
     }
 
     /** Each check has its own line of code. */

@@ -432,27 +432,6 @@ class DoubtfulDataTest {
                 .isEqualTo(verdict);
     }
 
-    @Test
-    void plan_of_release_06_keeps_its_verdict() {
-        assertThat(verdictOfOldPlan(updating("points", 0, 1, 2))).isEqualTo(Verdict.FAILURE);
-        assertThat(verdictOfOldPlan(abandoning(9, true, 1))).isEqualTo(Verdict.FAILURE);
-        assertThat(verdictOfOldPlan(app -> app.handle(id -> {
-                    app.insert("charge", "name", id);
-                    if (app.isHit) {
-                        app.insert("protokoll", "name", "timeout");
-                    }
-                })))
-                .isEqualTo(Verdict.FAILURE);
-        assertThat(verdictOfOldPlan(abandoning("CANCELLED", true, 1))).isEqualTo(Verdict.PASS);
-        assertThat(verdictOfOldPlan(countingAttempts("new"))).isEqualTo(Verdict.PASS);
-        assertThat(verdictOfOldPlan(postponing(30))).isEqualTo(Verdict.PASS);
-        assertThat(verdictOfOldPlan(numbering("%d", 1, last -> last))).isEqualTo(Verdict.PASS);
-    }
-
-    private static Verdict verdictOfOldPlan(Consumer<FakeService> program) {
-        return verdictOf(Disturbance.FAULTS, program.andThen(app -> app.decodesData = false));
-    }
-
     private static Consumer<FakeService> numbering(String format, int distance, IntUnaryOperator ifHit) {
         return app -> {
             int[] last = {0};

@@ -40,9 +40,6 @@ final class FakeService implements Service {
     /** The faults that explain the hits. */
     Disturbance disturbance = Disturbance.FAULTS;
 
-    /** Is false in the replay of a plan of version 0.6.0. */
-    boolean decodesData = true;
-
     /** Whether a hit request races with a copy that precedes it. */
     boolean races;
 
@@ -119,7 +116,6 @@ final class FakeService implements Service {
                 List.of("app1", "app2"),
                 ignored,
                 compensated,
-                decodesData,
                 Duration.ofSeconds(400));
     }
 
@@ -227,11 +223,6 @@ final class FakeService implements Service {
     @Override
     public Disturbance disturbance() {
         return disturbance;
-    }
-
-    @Override
-    public boolean watchesSharedBookkeeping() {
-        return true;
     }
 
     @Override

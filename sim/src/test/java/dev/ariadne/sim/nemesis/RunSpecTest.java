@@ -15,22 +15,21 @@ class RunSpecTest {
             RunSpec.ofSeed(2).given().withFaults(List.of(new TimedFault(1, new Fault.Pause(1, 1_000))));
 
     @Test
-    void plan_without_a_knob_gets_the_behaviour_of_earlier_releases() {
-        RunSpec old = RunSpec.replaying(WITHOUT_KNOBS);
+    void plan_without_a_knob_gets_its_default() {
+        RunSpec replay = RunSpec.replaying(WITHOUT_KNOBS);
 
-        assertThat(RunSpec.ofSeed(2).isOn(Knob.MERGED_FINDINGS)).isTrue();
-        assertThat(old.isOn(Knob.MERGED_FINDINGS)).isFalse();
-        assertThat(RunSpec.ofSeed(2).scheduling()).isEqualTo(Scheduling.RANDOM);
-        assertThat(old.scheduling()).isEqualTo(Scheduling.LEGACY);
+        assertThat(RunSpec.ofSeed(2).isOn(Knob.LEARNING_BEFORE_RACES)).isTrue();
+        assertThat(replay.isOn(Knob.LEARNING_BEFORE_RACES)).isFalse();
+        assertThat(replay.scheduling()).isEqualTo(Scheduling.RANDOM);
     }
 
     @Test
     void knob_replaces_its_default_and_must_be_valid() {
-        Plan plan = WITHOUT_KNOBS.withKnob(Knob.MERGED_FINDINGS, "true").withKnob(Knob.SYSTEM_CALLS, "yes");
+        Plan plan = WITHOUT_KNOBS.withKnob(Knob.LEARNING_BEFORE_RACES, "true").withKnob(Knob.POWER_LOSS_FIRST, "yes");
 
-        assertThat(RunSpec.replaying(plan).isOn(Knob.MERGED_FINDINGS)).isTrue();
-        assertThatThrownBy(() -> RunSpec.replaying(plan).isOn(Knob.SYSTEM_CALLS))
-                .hasMessage("The knob system-calls must be true or false, but is 'yes'.");
+        assertThat(RunSpec.replaying(plan).isOn(Knob.LEARNING_BEFORE_RACES)).isTrue();
+        assertThatThrownBy(() -> RunSpec.replaying(plan).isOn(Knob.POWER_LOSS_FIRST))
+                .hasMessage("The knob workload.power-loss-first must be true or false, but is 'yes'.");
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Trace;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -27,15 +26,14 @@ import picocli.CommandLine.Option;
         description = {
             "Measures how often the scheduler finds small races.",
             "",
-            "Runs several small concurrent programs, each with the default thread scheduling and with the legacy"
-                    + " scheduling, which only preempts threads at random. Prints how many seeds fail, and the first"
+            "Runs several small concurrent programs. Prints how many seeds fail, and the first"
                     + " failing seed. The program named 'correct' has no race.",
             "",
             "Exit codes: 0 success, 1 the program without a race failed, 2 usage error.",
             ""
         })
 final class BenchSearchCommand extends BaseCommand implements Callable<Integer> {
-    private static final String ROW = "%-26s %18s %18s%n";
+    private static final String ROW = "%-26s %s%n";
 
     @Option(
             names = "--seeds",
@@ -47,12 +45,11 @@ final class BenchSearchCommand extends BaseCommand implements Callable<Integer> 
     public Integer call() {
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
         PrintWriter out = out();
-        out.printf(Locale.ROOT, ROW, "failing seeds of " + seeds, "default", "legacy");
+        out.printf(Locale.ROOT, ROW, "program", "failing seeds of " + seeds);
         boolean hasFalseAlarm = false;
         for (String program : RaceProgram.NAMES) {
-            List<Integer> failing = failingSeeds(program, Scheduling.RANDOM);
-            out.printf(
-                    Locale.ROOT, ROW, program, describe(failing), describe(failingSeeds(program, Scheduling.LEGACY)));
+            List<Integer> failing = failingSeeds(program);
+            out.printf(Locale.ROOT, ROW, program, describe(failing));
             hasFalseAlarm |= program.equals(RaceProgram.CONTROL) && !failing.isEmpty();
         }
         return hasFalseAlarm ? 1 : 0;
@@ -62,18 +59,17 @@ final class BenchSearchCommand extends BaseCommand implements Callable<Integer> 
         return failing.isEmpty() ? "0" : failing.size() + " (first: " + failing.get(0) + ")";
     }
 
-    private List<Integer> failingSeeds(String program, Scheduling scheduling) {
+    private List<Integer> failingSeeds(String program) {
         return IntStream.rangeClosed(1, seeds)
-                .filter(seed -> fails(program, scheduling, seed))
+                .filter(seed -> fails(program, seed))
                 .boxed()
                 .toList();
     }
 
-    private static boolean fails(String program, Scheduling scheduling, long seed) {
+    private static boolean fails(String program, long seed) {
         AtomicInteger status = new AtomicInteger(-1);
         Sim sim = Sim.play(
                 playing -> {
-                    Simulator.of(playing).schedule().use(scheduling);
                     Machine machine = Simulator.of(playing).machine("race");
                     machine.main(RaceProgram.class.getName(), program);
                     playing.runFor(Duration.ofSeconds(10));

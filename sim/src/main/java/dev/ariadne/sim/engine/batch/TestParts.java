@@ -1,7 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.io.Files;
-import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -20,7 +19,6 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.engine.settings.BadSettingException;
-
 import dev.ariadne.sim.engine.settings.FaultSelection;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
@@ -85,7 +83,7 @@ public final class TestParts {
     /** @param plans the resources with plans that run before the batch */
     public Stream<Part> list(Supplier<SeedBatch.Settings> settings, List<String> plans) {
         String faults = options.get(SimOption.FAULTS).orElse(null);
-        
+
         String plan = options.get(SimOption.PLAN).orElse(null);
         String repeated = options.get(SimOption.REPEAT).orElse(null);
         String replayed = options.get(SimOption.SEED).orElse(null);
@@ -121,7 +119,7 @@ public final class TestParts {
      *
      * @param faults see {@link FaultSelection}; null for all faults
      */
-    private void replaySeed(long seed,  @Nullable String faults) {
+    private void replaySeed(long seed, @Nullable String faults) {
         String stem = Long.toString(seed);
         ReplayLine command = replay.with(SimOption.SEED, stem);
         Plan plan = null;
@@ -146,33 +144,11 @@ public final class TestParts {
                 .orElse(file);
         replay(
                 plan.seed(),
-                exposingOtherBugs(plan),
+                plan,
                 Long.toString(plan.seed()),
                 replay.with(SimOption.PLAN, file),
                 Optional.of(copy),
                 /* isRequested= */ true);
-    }
-
-    /**
-     * A knob of version 0.6.0 lets a run continue past any bug with the wording of an accepted one. If a plan passes only for that reason, this method
-     * returns a plan that fails with the other bug. A plan that fails stays as it is, so that it keeps its hash.
-     */
-    private Plan exposingOtherBugs(Plan plan) {
-        if (!plan.knobs().containsValue(KnownFindings.ACCEPTED)) {
-            return plan;
-        }
-        Acceptance acceptance = Acceptance.ofReplay(runner, options, SavedPlans.withoutSavedKnobs(plan));
-        if (acceptance.isEmpty()) {
-            return plan;
-        }
-        if (!warmed(plan.seed(), plan, () -> runner.run(plan.seed(), plan))
-                .later()
-                .hasPassed()) {
-            return plan;
-        }
-        RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, RunSpec.replaying(plan), Trace::new))
-                .later();
-        return run.hasPassed() || acceptance.acceptsFailureOf(run) ? plan : withKnownFindingsOf(run, plan);
     }
 
     private static Plan withKnownFindingsOf(RunResult run, Plan plan) {

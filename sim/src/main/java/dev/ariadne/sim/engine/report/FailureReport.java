@@ -13,7 +13,6 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Lines;
@@ -125,7 +124,7 @@ public final class FailureReport {
 
     /** Adds the run's settings, warnings and last notes. */
     public FailureReport details(Sim sim) {
-        
+
         TracedRun.settings(sim).ifPresent(text -> with("Setup", text));
         remarks.addAll(Warnings.ofRun(sim.warnings()));
         sim.notes().stream()
@@ -160,8 +159,7 @@ public final class FailureReport {
         String time = failure.hash().isEmpty()
                 ? ""
                 : ", at " + Quantities.seconds(failure.violation().at());
-        return FailureKind.headline(failure) + " (seed " + failure.seed() 
-                + time + ")";
+        return FailureKind.headline(failure) + " (seed " + failure.seed() + time + ")";
     }
 
     public List<String> lines() {

@@ -7,7 +7,6 @@ import dev.ariadne.sim.option.SimOption.Scope;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -143,8 +142,9 @@ public final class OptionCheck {
                 && options.get(SimOption.SEED).isPresent()
                 && options.get(SimOption.REPEAT).isEmpty();
         if (options.get(SimOption.FAULTS).isPresent() && !replaysSeed) {
-throw new BadSettingException(SimOption.FAULTS + " selects faults of a seed; use it only together with -Dsim.seed");
-}
+            throw new BadSettingException(
+                    SimOption.FAULTS + " selects faults of a seed; use it only together with -Dsim.seed");
+        }
         for (SimOption option : List.of(
                 SimOption.STOP_AT,
                 SimOption.PRINT,

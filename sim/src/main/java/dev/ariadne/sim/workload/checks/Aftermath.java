@@ -8,7 +8,6 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Resources;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Usage;
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.socket.Repetitions;
 import dev.ariadne.sim.workload.load.Call;
 import dev.ariadne.sim.workload.load.Harness;
@@ -50,7 +49,6 @@ public final class Aftermath implements LoadCheck {
     private final Map<String, History> collections = new LinkedHashMap<>();
     private final Leftovers leftovers;
     private long nextSample;
-    private boolean awaitsExpiry;
 
     /** The size of one collection in one process. */
     private static final class History {
@@ -180,7 +178,7 @@ public final class Aftermath implements LoadCheck {
         if (harness.reference().isBeingMeasured()) {
             measure();
         } else {
-            awaitsExpiry = harness.chooses(Knob.AWAITED_EXPIRY);
+
             for (Machine machine : harness.machines()) {
                 candidates(machine)
                         .filter(this::isSurplus)
@@ -241,7 +239,7 @@ public final class Aftermath implements LoadCheck {
      * so the wait takes place only if the run would otherwise fail.
      */
     public void beforeRestart(List<Machine> restarted, List<Load> loads) {
-        if (awaitsExpiry && leftovers.areOnAnyOf(restarted) && harness.alarms().fails(GenericCheck.GROWTH)) {
+        if (leftovers.areOnAnyOf(restarted) && harness.alarms().fails(GenericCheck.GROWTH)) {
             leftovers.awaitExpiry(loads);
         }
     }
@@ -258,7 +256,7 @@ public final class Aftermath implements LoadCheck {
             activities.forEach(this::measure);
         } else if (!harness.isUndisturbed()) {
             activities.forEach(this::compareActivity);
-            if (awaitsExpiry && leftovers.canExpire() && !harness.alarms().isAccepted(GenericCheck.GROWTH)) {
+            if (leftovers.canExpire() && !harness.alarms().isAccepted(GenericCheck.GROWTH)) {
                 harness.runUnchecked(() -> {
                     leftovers.awaitExpiry(loads);
                     leftovers.provokeExpiry(loads);

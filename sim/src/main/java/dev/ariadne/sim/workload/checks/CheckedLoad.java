@@ -13,7 +13,6 @@ import dev.ariadne.sim.effects.EffectsCheck;
 import dev.ariadne.sim.effects.Learned;
 import dev.ariadne.sim.effects.Learner;
 import dev.ariadne.sim.effects.Operation;
-import dev.ariadne.sim.effects.Orders;
 import dev.ariadne.sim.effects.Settings;
 import dev.ariadne.sim.effects.SetupCheck;
 import dev.ariadne.sim.machine.Machine;
@@ -46,7 +45,6 @@ public final class CheckedLoad {
     private final EffectSettings effects;
     private final Map<String, Operation> operations = new LinkedHashMap<>();
     private final Draws draws;
-    private final boolean comparesClientView;
 
     /** Whether a check has found wrong data, which any later check would only find again. */
     private boolean hasWrongData;
@@ -58,7 +56,6 @@ public final class CheckedLoad {
         this.effects = effects;
         service.countAssertionsOf(operation -> !excusesAssertionOf(operation));
         draws = load.harness().world().draws("workload.effects");
-        comparesClientView = load.harness().chooses(Knob.CLIENT_VIEW);
     }
 
     /**
@@ -89,7 +86,6 @@ public final class CheckedLoad {
                 load.harness().machines().stream().map(Machine::name).toList(),
                 effects.ignored(),
                 effects.compensated(),
-                load.harness().chooses(Knob.DECODED_DATA),
                 load.settings().recoveryLimit());
         EffectsReference reference = load.harness().effectsReference();
         if (reference instanceof EffectsReference.Learning learning
@@ -183,9 +179,7 @@ public final class CheckedLoad {
 
     /** A run that has learned the effects itself checks its races at once, so that their verdict does not wait for the load. */
     public void race() {
-        RequestRaces races = comparesClientView
-                ? new RequestRaces(load, service, check.racesOfWrites(), check.racesWithReads())
-                : new RequestRaces(load, service, Orders.races(service.requests()), List.of());
+        RequestRaces races = new RequestRaces(load, service, check.racesOfWrites(), check.racesWithReads());
         races.run().forEach(operation -> operations.put(operation.id, operation));
         if (learnsEffects(load.harness())) {
             EffectsCheck.Result result = checkData();
@@ -217,8 +211,7 @@ public final class CheckedLoad {
         List<Difference> ofFurtherDatabases =
                 check.checkFurtherDatabases(all, Duration.ofNanos(harness.nanosLeft() / 4));
         // The test has not planned the final reads, so they count neither for its limits nor for its other checks.
-        EffectsCheck.Result result =
-                comparesClientView ? harness.asReference(() -> check.withClientView(ofRows, all)) : ofRows;
+        EffectsCheck.Result result = harness.asReference(() -> check.withClientView(ofRows, all));
         harness.effectsChecked(check, result);
         reportGaps();
         hasWrongData = !result.differences().isEmpty();

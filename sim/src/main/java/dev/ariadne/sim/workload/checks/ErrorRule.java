@@ -82,7 +82,7 @@ final class ErrorRule implements LoadCheck {
                 }
                 firstInSilence = firstInSilence == null && silence.isShownBy(call) ? failure : firstInSilence;
             }
-        } else if (hasFaultSince(0) && harness.alarms().mergesFindings()) {
+        } else if (hasFaultSince(0)) {
             lateFailures.add(failure);
         } else {
             unexplained(failure, "No fault can explain that.");

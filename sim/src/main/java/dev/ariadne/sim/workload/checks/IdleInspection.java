@@ -85,7 +85,7 @@ public final class IdleInspection {
                 String detail = machine.name() + ", thread " + thread + " has been waiting for "
                         + thread.blockedWithoutTimeout().toSeconds()
                         + " s, at a line where no thread waits without faults.";
-                if (mayBeStub(machine, stack) && harness.alarms().mergesFindings()) {
+                if (mayBeStub(machine, stack)) {
                     alarmsOfStubs.add(() -> harness.alarms()
                             .report(Observation.certain(GenericCheck.STUCK_THREAD, detail + STUB, stack, null)));
                 } else {
@@ -105,8 +105,7 @@ public final class IdleInspection {
     }
 
     private boolean isSuspect(SimThread thread) {
-        if (thread.blockedWithoutTimeout().compareTo(STUCK) < 0
-                || (!thread.awaitedTasks.areFinished() && harness.alarms().mergesFindings())) {
+        if (thread.blockedWithoutTimeout().compareTo(STUCK) < 0 || !thread.awaitedTasks.areFinished()) {
             return false;
         }
         List<StackTraceElement> stack = Arrays.asList(Stacks.of(thread.thread()));

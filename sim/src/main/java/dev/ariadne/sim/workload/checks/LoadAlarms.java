@@ -19,10 +19,7 @@ final class LoadAlarms {
         String detail =
                 "The operation " + call.id() + " in thread " + call.thread().name() + " " + predicate;
         AwaitedTasks tasks = call.thread().awaitedTasks;
-        StackTraceElement[] stack = harness.alarms().mergesFindings()
-                ? tasks.decisiveStack()
-                : Stacks.of(call.thread().thread());
-        harness.alarms().report(Observation.certain(check, detail + tasks.describe(), stack, null));
+        harness.alarms().report(Observation.certain(check, detail + tasks.describe(), tasks.decisiveStack(), null));
     }
 
     /** Raises an alarm whose evidence is the exception of a failed operation. */

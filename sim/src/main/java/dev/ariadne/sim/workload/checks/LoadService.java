@@ -13,7 +13,6 @@ import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.FaultVariants;
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -224,11 +223,6 @@ final class LoadService implements Service {
         return hasClockFault || harness.hasUnlistedFaults()
                 ? Disturbance.FAULTS_OF_CLOCKS
                 : harness.isUndisturbed() ? Disturbance.NONE : Disturbance.FAULTS;
-    }
-
-    @Override
-    public boolean watchesSharedBookkeeping() {
-        return harness.chooses(Knob.WATCHING_SHARED_BOOKKEEPING);
     }
 
     /** Runs each task in a thread of the load's machine, and waits for all of them. */

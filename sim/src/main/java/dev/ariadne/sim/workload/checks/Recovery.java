@@ -199,8 +199,7 @@ public final class Recovery {
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
             raiseEndless(load, oldest.get(), since);
         } else {
-            if (harness.alarms().fails(GenericCheck.RECOVERY)
-                    && harness.alarms().mergesFindings()) {
+            if (harness.alarms().fails(GenericCheck.RECOVERY)) {
                 load.markBroken();
             }
             Share recent = recent();

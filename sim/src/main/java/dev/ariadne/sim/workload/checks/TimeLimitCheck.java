@@ -67,7 +67,7 @@ final class TimeLimitCheck implements LoadCheck {
         if (!counts || call.thread().isKilled()) {
             return;
         }
-        boolean isReported = overdue.remove(call.id()) && harness.alarms().mergesFindings();
+        boolean isReported = overdue.remove(call.id());
         if (!isReported && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
             harness.alarms()
                     .report(Observation.doubtful(

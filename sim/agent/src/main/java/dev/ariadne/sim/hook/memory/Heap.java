@@ -103,9 +103,7 @@ public final class Heap {
     /** Counts an object whose collection the program can observe. */
     void watches(Guest guest, Object referent) {
         futileCalls = 0;
-        if (guest.hasExtraPoints) { // old plans keep their collections
-            polls = 0; // a cache polls its queue at every access, but it does not wait for a collection
-        }
+        polls = 0; // a cache polls its queue at every access, but it does not wait for a collection
         references++;
         referentBytes += estimatedBytes(referent);
         checkBudgets(guest);

@@ -53,23 +53,15 @@ public final class SqlTable {
         }
     }
 
-    /**
-     * The rules for the tables of one database.
-     *
-     * @param prefix is empty, or else names a further database and precedes the names of its tables
-     * @param decodes false in the replay of a plan of version 0.6.0, which expanded no compressed values
-     */
-    public record Reading(String prefix, boolean decodes) {}
-
-    private final Reading reading;
+    private final String prefix;
     private final List<Table.ForeignKey> foreignKeys = new ArrayList<>();
     private final List<Column> columns = new ArrayList<>();
     private final Map<String, String> references = new LinkedHashMap<>();
     private List<List<@Nullable String>> lastRows = List.of();
     private @Nullable Table last;
 
-    private SqlTable(Reading reading) {
-        this.reading = reading;
+    private SqlTable(String prefix) {
+        this.prefix = prefix;
     }
 
     /**
@@ -77,13 +69,14 @@ public final class SqlTable {
      *
      * @param catalog has a row for each column
      * @param foreignKeys has a row for each column of each foreign key: the table, the key's name, the column, the target table and the target column
+     * @param prefix is empty, or else names a further database and precedes the names of its tables
      */
     public static List<SqlTable> of(
-            List<List<@Nullable String>> catalog, List<List<@Nullable String>> foreignKeys, Reading reading) {
+            List<List<@Nullable String>> catalog, List<List<@Nullable String>> foreignKeys, String prefix) {
         Map<String, SqlTable> tables = new TreeMap<>();
         catalog.stream()
                 .map(Column::of)
-                .forEach(column -> tables.computeIfAbsent(column.table, name -> new SqlTable(reading))
+                .forEach(column -> tables.computeIfAbsent(column.table, name -> new SqlTable(prefix))
                         .columns
                         .add(column));
         tables.keySet().removeIf(MIGRATION_HISTORY.asMatchPredicate());
@@ -91,7 +84,7 @@ public final class SqlTable {
             for (Column column : table.columns) {
                 SqlTable target = tables.get(column.referencedTable);
                 if (target != null && target.keyNames().equals(List.of(column.referencedColumn))) {
-                    table.references.put(column.name, reading.prefix + column.referencedTable);
+                    table.references.put(column.name, prefix + column.referencedTable);
                 }
             }
         }
@@ -123,7 +116,7 @@ public final class SqlTable {
     }
 
     private String name() {
-        return reading.prefix + columns.get(0).table;
+        return prefix + columns.get(0).table;
     }
 
     private List<Column> key() {
@@ -155,7 +148,7 @@ public final class SqlTable {
         }
         Table table = Table.of(name(), rows.stream().map(this::cells).toList())
                 .withForeignKeys(foreignKeys)
-                .withOrigin(reading.prefix.isEmpty() ? Table.Origin.USUAL : Table.Origin.FURTHER_DATABASE);
+                .withOrigin(prefix.isEmpty() ? Table.Origin.USUAL : Table.Origin.FURTHER_DATABASE);
         List<String> key = keyNames();
         if (!key.isEmpty()) {
             table = table.withKey(key.get(0), key.stream().skip(1).toArray(String[]::new));
@@ -174,13 +167,11 @@ public final class SqlTable {
             String value = row.get(i);
             Column column = columns.get(i);
             if (value != null) {
-                cells.put(column.name, column.isBinary ? textOf(HexFormat.of().parseHex(value)) : value);
+                cells.put(
+                        column.name,
+                        column.isBinary ? BinaryText.ofExpanded(HexFormat.of().parseHex(value)) : value);
             }
         }
         return cells;
-    }
-
-    private String textOf(byte[] data) {
-        return reading.decodes ? BinaryText.ofExpanded(data) : BinaryText.of(data);
     }
 }

@@ -37,7 +37,7 @@ final class KafkaStore implements DataStore {
     private @Nullable TopicReader uncommitted;
     private @Nullable TopicReader committed;
     private boolean isReading;
-    private boolean expands;
+
     private @Nullable String problem;
 
     KafkaStore(Sim sim, String name, String bootstrapServers) {
@@ -50,7 +50,6 @@ final class KafkaStore implements DataStore {
     public List<Table> tables() {
         Simulator.of(sim).beforeNetworkQuery();
         return Simulator.of(sim).onDriver(() -> {
-            expands = Simulator.of(sim).decodesData();
             awaitRead(); // an earlier call may have timed out
             startRead();
             awaitRead();
@@ -115,10 +114,7 @@ final class KafkaStore implements DataStore {
                 Map<String, String> cells = new LinkedHashMap<>();
                 for (String column : List.of("key", "value")) {
                     if (record.getClass().getMethod(column).invoke(record) instanceof byte[] bytes) {
-                        cells.put(
-                                column,
-                                SimThread.simulate(
-                                        () -> expands ? BinaryText.ofExpanded(bytes) : BinaryText.of(bytes)));
+                        cells.put(column, SimThread.simulate(() -> BinaryText.ofExpanded(bytes)));
                     }
                 }
                 partition.records.add(cells);

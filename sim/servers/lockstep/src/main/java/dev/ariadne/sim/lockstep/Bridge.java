@@ -124,7 +124,7 @@ public final class Bridge<S extends RealServer> {
      */
     public <T extends @Nullable Object> T call(Call<S, T> code) {
         return SimThread.simulate(() -> {
-            Simulator.of(sim).beforeFallbackQuery();
+            Simulator.of(sim).beforeInstantQuery();
             try {
                 long elapsed = currentMonotonicNanos() - monotonicNanos;
                 long adjustment = process().wallClockAhead() - wallClockAheadOfReading;

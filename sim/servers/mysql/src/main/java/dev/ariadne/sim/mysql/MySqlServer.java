@@ -28,7 +28,7 @@ public final class MySqlServer {
 
     public final Machine machine;
     final Triggers triggers = new Triggers();
-    private final Sim sim;
+
     private final Console console;
     private final List<String> lines;
 
@@ -41,7 +41,7 @@ public final class MySqlServer {
                                 .toArray(String[]::new))
                 .readyOnLog("ready for connections");
         data.installOn(machine);
-        this.sim = sim;
+
         console = new Console(sim, name + "-console");
         sim.world().trace().decode(machine.id(), MySql.PORT, () -> new StatementDecoder(triggers, sim.world()));
         lines = new ArrayList<>(product.settings());
@@ -56,7 +56,7 @@ public final class MySqlServer {
 
     /** Returns the tables that an account can read. Those outside the login's database have their database in their names. */
     public DataStore store(Login login) {
-        return new MySqlStore(sim, console, machine, login);
+        return new MySqlStore(console, machine, login);
     }
 
     /** Adds a line to the server's section of {@code my.cnf}. */

@@ -2,8 +2,6 @@ package dev.ariadne.sim.mysql;
 
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Table;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Console;
 import dev.ariadne.sim.linux.server.SqlTable;
 import dev.ariadne.sim.machine.Machine;
@@ -54,15 +52,14 @@ final class MySqlStore implements DataStore {
             where referenced_table_name is not null and table_schema not in ('mysql', 'sys', 'information_schema', 'performance_schema')
             order by 1, 2, ordinal_position""";
 
-    private final Sim sim;
     private final Console console;
     private final Machine server;
     private final Login login;
     private String version = "";
     private List<SqlTable> catalog = List.of();
 
-    MySqlStore(Sim sim, Console console, Machine server, Login login) {
-        this.sim = sim;
+    MySqlStore(Console console, Machine server, Login login) {
+
         this.console = console;
         this.server = server;
         this.login = login;
@@ -70,23 +67,23 @@ final class MySqlStore implements DataStore {
 
     @Override
     public List<Table> tables() {
-        boolean decodes = Simulator.of(sim).decodesData();
+
         List<Response> results = console.call(
                 "the query of all tables on " + server.name(),
-                () -> QueryClient.inSession(server.name(), login, client -> read(client, decodes)));
+                () -> QueryClient.inSession(server.name(), login, this::read));
         return IntStream.range(0, catalog.size())
                 .mapToObj(i -> catalog.get(i).withRows(results.get(i).rows))
                 .toList();
     }
 
-    private List<Response> read(QueryClient client, boolean decodes) throws IOException {
+    private List<Response> read(QueryClient client) throws IOException {
         String current = Services.incarnation(server) + " "
                 + client.results(VERSION).stream().map(result -> result.rows).toList();
         if (!current.equals(version)) {
             catalog = SqlTable.of(
                     client.results(CATALOG).get(0).rows,
-                    decodes ? client.results(FOREIGN_KEYS).get(0).rows : List.of(),
-                    new SqlTable.Reading("", decodes));
+                    client.results(FOREIGN_KEYS).get(0).rows,
+                    "");
             version = current;
         }
         return client.results(catalog.stream()

@@ -64,7 +64,7 @@ final class DatabaseReader {
     private static final String STATEMENT = "ariadne_tables";
 
     private final Function<String, List<List<@Nullable String>>> session;
-    private final SqlTable.Reading reading;
+    private final String prefix;
     private List<@Nullable String> versions = new ArrayList<>();
     private List<SqlTable> catalog = List.of();
     private List<Table> tables = List.of();
@@ -72,9 +72,9 @@ final class DatabaseReader {
     /** The rows of the latest read, most of which the next read returns again. */
     private Map<String, List<@Nullable String>> fieldsByRow = new HashMap<>();
 
-    DatabaseReader(Function<String, List<List<@Nullable String>>> session, SqlTable.Reading reading) {
+    DatabaseReader(Function<String, List<List<@Nullable String>>> session, String prefix) {
         this.session = session;
-        this.reading = reading;
+        this.prefix = prefix;
     }
 
     /** Returns a value that the last call of {@link #tables} has read. It changes with each write to any database of the server. */
@@ -97,7 +97,7 @@ final class DatabaseReader {
 
     /** Prepares one statement for all tables, because planning it costs more than running it. */
     private void prepare() {
-        catalog = SqlTable.of(query(CATALOG), reading.decodes() ? query(FOREIGN_KEYS) : List.of(), reading);
+        catalog = SqlTable.of(query(CATALOG), query(FOREIGN_KEYS), prefix);
         if (!query("select 1 from pg_prepared_statements where name = '" + STATEMENT + "'")
                 .isEmpty()) {
             query("deallocate " + STATEMENT);

@@ -54,7 +54,7 @@ public final class Postgres {
         Simulator.of(sim)
                 .addStore(
                         servers.stream().map(server -> server.machine().name()).toList(),
-                        new PostgresStore(Simulator.of(sim), this::primaryServer));
+                        new PostgresStore(this::primaryServer));
     }
 
     /**

@@ -2,8 +2,6 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Table;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.linux.server.SqlTable;
 import dev.ariadne.sim.postgres.common.Server;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +15,6 @@ final class PostgresStore implements DataStore {
     private static final String FURTHER_DATABASES =
             "select datname from pg_database where datallowconn and not datistemplate and datname <> current_database() order by oid";
 
-    private final Simulator simulator;
     private final Supplier<Server> primary;
     private @Nullable DatabaseReader first;
     private final Map<String, DatabaseReader> readers = new TreeMap<>();
@@ -28,19 +25,19 @@ final class PostgresStore implements DataStore {
 
     private String version = "";
 
-    PostgresStore(Simulator simulator, Supplier<Server> primary) {
-        this.simulator = simulator;
+    PostgresStore(Supplier<Server> primary) {
+
         this.primary = primary;
     }
 
     @Override
     public List<Table> tables() {
-        boolean decodes = simulator.decodesData();
+
         if (first == null) {
-            first = new DatabaseReader(sql -> primary.get().query(sql), new SqlTable.Reading("", decodes));
+            first = new DatabaseReader(sql -> primary.get().query(sql), "");
         }
         List<Table> tables = new ArrayList<>(first.tables());
-        if (decodes && (!first.version().equals(version) || !problems.isEmpty())) {
+        if (!first.version().equals(version) || !problems.isEmpty()) {
             readFurtherDatabases();
             version = first.version();
         }
@@ -59,9 +56,7 @@ final class PostgresStore implements DataStore {
         problems.clear();
         for (String name : names) {
             DatabaseReader reader = readers.computeIfAbsent(
-                    name,
-                    any -> new DatabaseReader(
-                            sql -> primary.get().queryIn(name, sql), new SqlTable.Reading(name + ".", true)));
+                    name, any -> new DatabaseReader(sql -> primary.get().queryIn(name, sql), name + "."));
             try {
                 further.put(name, reader.tables());
             } catch (IllegalStateException e) {
