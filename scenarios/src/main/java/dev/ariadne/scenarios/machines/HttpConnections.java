@@ -89,7 +89,7 @@ public final class HttpConnections {
             request =
                     ByteBuffer.wrap(requests.text.getBytes(ISO_8859_1), 0, requests.text.length() - requests.withheld);
             expected = requests.responses;
-            parser = new HttpMessage.Parser(/* omitsBodies= */ requests.text.startsWith("HEAD "));
+            parser = HttpMessage.Parser.ofResponses(/* omitsBodies= */ requests.text.startsWith("HEAD "));
             deadline = sim.world().scheduleTimer(sim.world().now() + timeout.toNanos(), () -> fail("timeout"));
         }
 

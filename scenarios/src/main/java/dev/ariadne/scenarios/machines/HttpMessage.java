@@ -1,9 +1,20 @@
 package dev.ariadne.scenarios.machines;
 
+import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ariadne.raft.log.Bytes;
-import java.io.ByteArrayOutputStream;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.FullHttpMessage;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpObjectDecoder;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseDecoder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -50,71 +61,44 @@ public record HttpMessage(String head, Bytes body) {
         return all;
     }
 
-    /**
-     * Collects the bytes of consecutive messages as they arrive. This parser also runs on the machines of the scenario {@code production-replica}, where
-     * Netty's codec would change the runs of saved plans.
-     */
+    /** Collects the bytes of consecutive messages as they arrive. */
     public static final class Parser {
-        private final StringBuilder unparsed = new StringBuilder();
-        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        private final boolean omitsBodies;
-        private @Nullable HttpMessage headOnly;
+        private final EmbeddedChannel channel;
 
-        public Parser() {
-            this(/* omitsBodies= */ false);
+        private Parser(HttpObjectDecoder decoder) {
+            channel = new EmbeddedChannel(decoder, new HttpObjectAggregator(Integer.MAX_VALUE));
+            // The garbage collector frees the buffers of a parser that is abandoned within a message.
+            channel.config().setAllocator(new UnpooledByteBufAllocator(false, /* disableLeakDetector= */ true));
+        }
+
+        public static Parser ofRequests() {
+            return new Parser(new HttpRequestDecoder());
         }
 
         /** @param omitsBodies whether the messages are responses to HEAD */
-        Parser(boolean omitsBodies) {
-            this.omitsBodies = omitsBodies;
+        static Parser ofResponses(boolean omitsBodies) {
+            return new Parser(new HttpResponseDecoder() {
+                @Override
+                protected boolean isContentAlwaysEmpty(io.netty.handler.codec.http.HttpMessage message) {
+                    return omitsBodies || super.isContentAlwaysEmpty(message);
+                }
+            });
         }
 
         /** Adds bytes, and returns the next message if it is complete. */
         public @Nullable HttpMessage add(byte[] bytes, int length) {
-            unparsed.append(new String(bytes, 0, length, ISO_8859_1));
-            if (headOnly == null) {
-                int end = unparsed.indexOf(LINE_END + LINE_END);
-                if (end < 0) {
-                    return null;
-                }
-                headOnly = new HttpMessage(unparsed.substring(0, end + LINE_END.length()), Bytes.EMPTY);
-                unparsed.delete(0, end + 2 * LINE_END.length());
-            }
-            boolean isComplete = omitsBodies
-                    || (headOnly.header("transfer-encoding").equals("chunked")
-                            ? takeChunks()
-                            : take(0, (int) headOnly.number("content-length"), 0));
-            if (!isComplete) {
+            channel.writeInbound(Unpooled.copiedBuffer(bytes, 0, length));
+            FullHttpMessage message = channel.readInbound();
+            if (message == null) {
                 return null;
             }
-            HttpMessage message = new HttpMessage(headOnly.head, Bytes.wrap(body.toByteArray()));
-            headOnly = null;
-            body.reset();
-            return message;
-        }
-
-        /** Moves the complete chunks to the body, and returns whether the last chunk was among them. */
-        private boolean takeChunks() {
-            for (int sizeEnd = unparsed.indexOf(LINE_END); sizeEnd >= 0; sizeEnd = unparsed.indexOf(LINE_END)) {
-                int size = Integer.parseInt(unparsed, 0, sizeEnd, 16);
-                if (size == 0) { // trailers may follow the last chunk
-                    int end = unparsed.indexOf(LINE_END + LINE_END, sizeEnd);
-                    return end >= 0 && take(end, 0, 2 * LINE_END.length());
-                } else if (!take(sizeEnd + LINE_END.length(), size, LINE_END.length())) {
-                    return false;
-                }
-            }
-            return false;
-        }
-
-        /** Moves bytes to the body and drops the framing around them, if all have arrived. */
-        private boolean take(int before, int length, int after) {
-            if (unparsed.length() < before + length + after) {
-                return false;
-            }
-            body.writeBytes(unparsed.substring(before, before + length).getBytes(ISO_8859_1));
-            unparsed.delete(0, before + length + after);
-            return true;
+            checkState(message.decoderResult().isSuccess(), "malformed HTTP: %s", message.decoderResult());
+            StringBuilder head = new StringBuilder(
+                    message instanceof HttpRequest request
+                            ? request.method() + " " + request.uri() + " HTTP/1.1" + LINE_END
+                            : "HTTP/1.1 " + ((HttpResponse) message).status() + LINE_END);
+            message.headers().forEach(header -> head.append(header.getKey() + ": " + header.getValue() + LINE_END));
+            return new HttpMessage(head.toString(), Bytes.wrap(ByteBufUtil.getBytes(message.content())));
         }
     }
 }

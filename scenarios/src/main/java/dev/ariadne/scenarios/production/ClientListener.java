@@ -45,7 +45,7 @@ final class ClientListener implements Closeable {
         try (client) {
             client.setTcpNoDelay(true);
             byte[] buffer = new byte[16 << 10];
-            HttpMessage.Parser parser = new HttpMessage.Parser();
+            HttpMessage.Parser parser = HttpMessage.Parser.ofRequests();
             for (int count; (count = client.getInputStream().read(buffer)) > 0; ) {
                 HttpMessage request = parser.add(buffer, count);
                 if (request != null) {

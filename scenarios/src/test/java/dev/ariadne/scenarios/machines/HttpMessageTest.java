@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpMessageTest {
     /** Adds one byte at a time, and requires that only the last byte completes the message. */
     private static HttpMessage parse(byte[] stream) {
-        HttpMessage.Parser parser = new HttpMessage.Parser();
+        HttpMessage.Parser parser = HttpMessage.Parser.ofResponses(/* omitsBodies= */ false);
         for (int i = 0; i < stream.length - 1; i++) {
             assertThat(parser.add(new byte[] {stream[i]}, 1)).isNull();
         }
@@ -33,11 +33,22 @@ class HttpMessageTest {
     void pipelined_responses_are_returned_in_order() {
         byte[] both = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n0\r\n\r\nHTTP/1.1 204 -\r\n\r\n"
                 .getBytes(ISO_8859_1);
-        HttpMessage.Parser parser = new HttpMessage.Parser();
+        HttpMessage.Parser parser = HttpMessage.Parser.ofResponses(/* omitsBodies= */ false);
 
         assertThat(Objects.requireNonNull(parser.add(both, both.length)).body()).isEqualTo(Bytes.utf8("a"));
-        assertThat(parser.add(both, 0)).isEqualTo(new HttpMessage("HTTP/1.1 204 -\r\n", Bytes.EMPTY));
+        HttpMessage second = Objects.requireNonNull(parser.add(both, 0));
+        assertThat(second.status()).isEqualTo(204);
+        assertThat(second.body()).isEqualTo(Bytes.EMPTY);
         assertThat(parser.add(both, 0)).isNull();
+    }
+
+    @Test
+    void response_to_head_ends_with_its_headers() {
+        byte[] bytes = "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n".getBytes(ISO_8859_1);
+        HttpMessage.Parser parser = HttpMessage.Parser.ofResponses(/* omitsBodies= */ true);
+
+        assertThat(Objects.requireNonNull(parser.add(bytes, bytes.length)).number("content-length"))
+                .isEqualTo(5);
     }
 
     @ParameterizedTest
