@@ -117,6 +117,7 @@ public final class Pem {
         return store;
     }
 
+    /** The file may also contain a key, which {@link CertificateFactory#generateCertificates} would reject. */
     private static List<Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<Certificate> certificates = new ArrayList<>();
