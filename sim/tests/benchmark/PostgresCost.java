@@ -1,6 +1,7 @@
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.world.Trace;
@@ -62,7 +63,7 @@ public final class PostgresCost {
     /** Machines run only test code that was loaded for the simulation. */
     private static void runStatements(Sim sim) throws Exception {
         TestClasses classes = TestClasses.of(Statements.class);
-        sim.atEnd(classes::close);
+        Simulator.of(sim).atEnd(classes::close);
         ((Simulation) classes.find(Statements.class).getConstructor().newInstance()).run(sim);
     }
 

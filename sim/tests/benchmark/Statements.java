@@ -1,5 +1,6 @@
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import java.sql.Connection;
@@ -16,7 +17,7 @@ public final class Statements implements Simulation {
         sim.clients(2, client -> runStatements());
         sim.run();
         if (db.queryLong("select sum(balance) from account") != 100) {
-            throw sim.fail("An update is missing.");
+            throw Simulator.of(sim).fail("An update is missing.");
         }
     }
 

@@ -12,6 +12,7 @@ import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.report.Linearizability;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
@@ -143,7 +144,7 @@ class RecordedHistoryTest {
         });
         sim.run();
 
-        assertThat(sim.operationCounts())
+        assertThat(Simulator.of(sim).operationCounts().all())
                 .isEqualTo(Map.of(
                         "recorded operations",
                         8L,

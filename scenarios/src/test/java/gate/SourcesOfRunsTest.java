@@ -79,7 +79,7 @@ class SourcesOfRunsTest {
             String name = Hashing.farmHashFingerprint64()
                     .hashUnencodedChars(sim.seed()
                             + sim.world().trace().hashText()
-                            + sim.plan().knobs().containsKey("data-races"))
+                            + Simulator.of(sim).plan().knobs().containsKey("data-races"))
                     .toString()
                     .chars()
                     .mapToObj(digit -> Character.toString('a' + Character.digit(digit, 16)))

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ariadne.sim.Played;
 import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -204,7 +205,7 @@ class AntithesisTest {
         assertThat(sim.violation()).isNull();
         assertThat(machine.log()).startsWith("finished");
         assertThat(sim.warnings()).isEmpty();
-        assertThat(sim.checks().reached().get(NAME)).isEqualTo(reached);
+        assertThat(Simulator.of(sim).checks().reached().get(NAME)).isEqualTo(reached);
     }
 
     /** Fails when a new version of the SDK adds a method, which the tests above would then have to cover. */

@@ -37,7 +37,7 @@ class TemporaryDirectoryTest {
                 Budget.USUAL,
                 new Trace());
         assertThat(finished.violation()).isNull();
-        return new Run(exists.get(), finished.plan());
+        return new Run(exists.get(), Simulator.of(finished).plan());
     }
 
     @Test

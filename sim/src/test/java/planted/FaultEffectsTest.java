@@ -11,6 +11,7 @@ import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.engine.shrink.Variants;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Activity;
@@ -49,7 +50,7 @@ class FaultEffectsTest {
                 .readyOnPort(Lines.PORT);
         sim.server("idle", () -> new CountDownLatch(1).await());
         sim.awaitReady();
-        sim.faults(List.of(new TimedFault(sim.world().now() + 200_000_000, new Fault.Reset(1, 2))));
+        Simulator.of(sim).faults(List.of(new TimedFault(sim.world().now() + 200_000_000, new Fault.Reset(1, 2))));
         String responses = sim.call(() -> Lines.call("shop", "order-1") + Lines.call("shop", "order-2"));
         sim.runFor(Duration.ofMinutes(1));
         sim.always("responses", responses.contains("order-1"), () -> "a response was empty");
@@ -67,7 +68,7 @@ class FaultEffectsTest {
                         Optional.empty(),
                         none.rerunsOf(failed),
                         (folder, file) -> Optional.empty())
-                .conclude(run.sim().checks().where(), Frames::isOfUser);
+                .conclude(Simulator.of(run.sim()).checks().where(), Frames::isOfUser);
 
         assertThat(conclusion.cause()).isEmpty();
         assertThat(conclusion.faultNotes().values().toString())

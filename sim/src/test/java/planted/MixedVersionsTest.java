@@ -10,6 +10,7 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Faults;
@@ -66,7 +67,7 @@ class MixedVersionsTest {
                             .toList())
                     .isEmpty();
         };
-        Plan plan = Plays.play(1, test)
+        Plan plan = Simulator.of(Plays.play(1, test))
                 .plan()
                 .withFaults(Stream.of(restarts)
                         .map(line -> new Plan.TimedFault(SECOND, line))

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -178,6 +179,6 @@ class NetworkBugs {
         server.pause(ofMillis(100));
         sim.runFor(ofSeconds(1));
         sim.always("retried", orders.get() == 2, () -> "the scenario did not retry");
-        throw sim.fail("something else is wrong");
+        throw Simulator.of(sim).fail("something else is wrong");
     }
 }

@@ -3,6 +3,7 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.harness.Simulator;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,8 @@ class SixBugsTest {
                 .filter(run -> run.sim().violation() != null)
                 .toList();
 
-        assertThat(failures).anyMatch(run -> run.sim().plan().faults().size() > 1);
+        assertThat(failures)
+                .anyMatch(run -> Simulator.of(run.sim()).plan().faults().size() > 1);
         assertThat(failures)
                 .allSatisfy(
                         run -> assertThat(run.causes()).extracting(Cause::kind).startsWith(kind));

@@ -10,6 +10,7 @@ import dev.ariadne.sim.engine.cause.Investigation;
 import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.engine.cause.Reruns;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Reseed;
@@ -41,11 +42,11 @@ record TracedRun(Sim sim, Chronicle chronicle) {
         TracedRun failed = of(type, method, 1);
         return Investigation.begin(
                         failed.chronicle,
-                        failed.sim.plan(),
+                        Simulator.of(failed.sim).plan(),
                         Optional.empty(),
                         reruns(type, method, 1, run -> {}),
                         (folder, file) -> Optional.empty())
-                .conclude(failed.sim.checks().where(), Frames::isOfUser);
+                .conclude(Simulator.of(failed.sim).checks().where(), Frames::isOfUser);
     }
 
     /** Repeats a seed with its own faults, and passes each run to a listener. */
@@ -62,7 +63,11 @@ record TracedRun(Sim sim, Chronicle chronicle) {
             @Override
             public boolean failsWithOtherChoicesAfter(long time) {
                 Runs runs = new Runs(type);
-                return runs.plan(method, runs.seed(method, seed).plan().withReseeds(List.of(new Reseed(time + 1, 1))))
+                return runs.plan(
+                                        method,
+                                        Simulator.of(runs.seed(method, seed))
+                                                .plan()
+                                                .withReseeds(List.of(new Reseed(time + 1, 1))))
                                 .violation()
                         != null;
             }

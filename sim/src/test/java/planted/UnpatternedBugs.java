@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
@@ -190,9 +191,10 @@ class UnpatternedBugs {
             Thread.sleep(Long.MAX_VALUE);
         });
         sim.runFor(ofMillis(1));
-        sim.faults(List.of(
-                new TimedFault(50_000_000, new Fault.Pause(batch.id(), 150_000_000)),
-                new TimedFault(250_000_000, new Fault.Crash(batch.id(), Crash.PROCESS_KILL, 10_000_000))));
+        Simulator.of(sim)
+                .faults(List.of(
+                        new TimedFault(50_000_000, new Fault.Pause(batch.id(), 150_000_000)),
+                        new TimedFault(250_000_000, new Fault.Crash(batch.id(), Crash.PROCESS_KILL, 10_000_000))));
         sim.runFor(ofSeconds(1));
         assertThat(batch.read("steps").lines()).hasSize(3);
     }

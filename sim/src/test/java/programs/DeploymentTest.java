@@ -8,6 +8,7 @@ import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
@@ -87,7 +88,8 @@ class DeploymentTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(failed.violation().detail()).contains("cannot restart");
-        return Shrinker.shrink(failed.plan(), plan -> Plays.replay(plan, test).violation() != null, 50);
+        return Shrinker.shrink(
+                Simulator.of(failed).plan(), plan -> Plays.replay(plan, test).violation() != null, 50);
     }
 
     @Test
@@ -147,7 +149,7 @@ class DeploymentTest {
             Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
             sim.run(Faults.of().during(Duration.ofSeconds(10)).rollingUpgrade(cluster.machines(), second));
         };
-        var lines = Plays.play(1, test).plan().faults();
+        var lines = Simulator.of(Plays.play(1, test)).plan().faults();
         Fault.Deploy deploy = (Fault.Deploy) lines.get(0).fault();
         long readyNanos =
                 lines.get(0).at() + deploy.downNanos() + Duration.ofSeconds(3).toNanos();
@@ -162,7 +164,7 @@ class DeploymentTest {
             sim.run(Faults.of().during(Duration.ofMillis(1)).rollingUpgrade(cluster.machines(), second));
         };
         List<Duration> overlaps = LongStream.rangeClosed(1, 6)
-                .mapToObj(seed -> Plays.play(seed, test).plan().faults())
+                .mapToObj(seed -> Simulator.of(Plays.play(seed, test)).plan().faults())
                 .map(lines -> Duration.ofNanos(lines.get(1).at()
                                 - lines.get(0).at()
                                 - ((Fault.Deploy) lines.get(0).fault()).downNanos())
@@ -185,7 +187,7 @@ class DeploymentTest {
         };
         assertUnusable(crashes, crashAtStep(1), "requests no faults during startup. Call Faults.duringStartup()");
         assertUnusable(crashes, deploy(1, 1, false), "has no rollout 1. Add it with Faults.rollingUpgrade");
-        assertUnusable(sim -> sim.faults(List.of()), deploy(1, 1, false), "has no rollout 1");
+        assertUnusable(sim -> Simulator.of(sim).faults(List.of()), deploy(1, 1, false), "has no rollout 1");
         assertUnusable(deploys, crashAtStep(7), "has no node 7. Name one of the nodes [1]");
         assertUnusable(deploys, deploy(2, 1, false), "has no rollout 2");
         assertUnusable(deploys, deploy(1, 7, false), "does not upgrade node 7. Name one of the nodes [1]");
@@ -204,19 +206,19 @@ class DeploymentTest {
         Simulation test = sim -> {
             Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
             sim.run(CRASHES);
-            sim.faults(List.of());
+            Simulator.of(sim).faults(List.of());
             sim.run(Faults.of().during(Duration.ofSeconds(1)).rollingUpgrade(cluster.machines(), second));
         };
         Sim run = Plays.play(1, test);
-        Sim replay = Plays.replay(run.plan(), test);
+        Sim replay = Plays.replay(Simulator.of(run).plan(), test);
         assertThat(replay.violation()).isNull();
-        assertThat(replay.faultCounts()).containsEntry("upgrade", 2L);
+        assertThat(Simulator.of(replay).faultCounts()).containsEntry("upgrade", 2L);
         assertThat(Plays.hash(replay)).isEqualTo(Plays.hash(run));
     }
 
     @Test
     void deployment_line_cannot_be_scheduled_directly() {
-        Sim run = Plays.play(1, sim -> sim.faults(List.of(new Plan.TimedFault(0, deploy(1, 1, false)))));
+        Sim run = Plays.play(1, sim -> Simulator.of(sim).faults(List.of(new Plan.TimedFault(0, deploy(1, 1, false)))));
         assertThat(run.violation().detail()).contains("deploy rollout=1", "cannot be scheduled directly");
     }
 
@@ -229,7 +231,7 @@ class DeploymentTest {
     }
 
     private static Sim replay(Simulation test, Fault line) {
-        Plan plan = Plays.play(1, test).plan().withFaults(List.of(new Plan.TimedFault(0, line)));
+        Plan plan = Simulator.of(Plays.play(1, test)).plan().withFaults(List.of(new Plan.TimedFault(0, line)));
         return Plays.replay(plan, test);
     }
 
@@ -249,8 +251,9 @@ class DeploymentTest {
         for (long seed = 1; seed <= 4; seed++) {
             Sim run = Plays.play(seed, test);
             assertThat(run.violation()).isNull();
-            assertThat(run.faultCounts()).containsEntry("upgrade", 3L);
-            Sim replay = Plays.replay(PlanText.read(PlanText.write(run.plan())), test);
+            assertThat(Simulator.of(run).faultCounts()).containsEntry("upgrade", 3L);
+            Sim replay =
+                    Plays.replay(PlanText.read(PlanText.write(Simulator.of(run).plan())), test);
             assertThat(Plays.hash(replay)).isEqualTo(Plays.hash(run));
         }
     }

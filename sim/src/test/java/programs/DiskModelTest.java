@@ -6,6 +6,7 @@ import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Plan;
@@ -28,9 +29,11 @@ class DiskModelTest {
                 .mapToObj(seed -> Plays.play(seed, ONE_MACHINE))
                 .toList();
 
-        assertThat(runs).extracting(Sim::diskModel).containsOnly(DiskModel.EXT4, DiskModel.XFS);
+        assertThat(runs).extracting(run -> Simulator.of(run).diskModel()).containsOnly(DiskModel.EXT4, DiskModel.XFS);
         for (Sim run : runs) {
-            assertThat(Plays.replay(run.plan(), ONE_MACHINE).diskModel()).isEqualTo(run.diskModel());
+            assertThat(Simulator.of(Plays.replay(Simulator.of(run).plan(), ONE_MACHINE))
+                            .diskModel())
+                    .isEqualTo(Simulator.of(run).diskModel());
         }
     }
 
@@ -38,7 +41,7 @@ class DiskModelTest {
     void a_plan_without_the_knob_uses_the_strict_model() {
         Plan plan = new Plan("sim", 1, new TreeMap<>(), List.of(), List.of());
 
-        assertThat(Plays.replay(plan, ONE_MACHINE).diskModel()).isEqualTo(DiskModel.STRICT);
+        assertThat(Simulator.of(Plays.replay(plan, ONE_MACHINE)).diskModel()).isEqualTo(DiskModel.STRICT);
     }
 
     @Test
@@ -66,6 +69,7 @@ class DiskModelTest {
         sim.run();
         machine.powerOff();
 
-        assertThat(machine.read("/data/settings")).isEqualTo(sim.diskModel() == DiskModel.EXT4 ? "new" : "");
+        assertThat(machine.read("/data/settings"))
+                .isEqualTo(Simulator.of(sim).diskModel() == DiskModel.EXT4 ? "new" : "");
     }
 }

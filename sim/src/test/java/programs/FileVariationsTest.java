@@ -164,7 +164,8 @@ class FileVariationsTest {
         };
         Sim run = Simulator.play(simulation, RunSpec.ofSeed(seed).withKnobs(knobs), Budget.USUAL, new Trace());
         assertThat(run.violation()).isNull();
-        assertThat(Plays.hash(Plays.replay(run.plan(), simulation))).isEqualTo(Plays.hash(run));
+        assertThat(Plays.hash(Plays.replay(Simulator.of(run).plan(), simulation)))
+                .isEqualTo(Plays.hash(run));
     }
 
     @ParameterizedTest

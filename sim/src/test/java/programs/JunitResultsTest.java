@@ -12,9 +12,7 @@ import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -57,23 +55,6 @@ class JunitResultsTest {
     void seed_count_runs_consecutive_seeds() {
         assertThat(onlyResult("fails_in_the_last_of_three_seeds")).contains("FAILED", "(seed 7");
         assertThat(onlyResult("ends_before_the_failing_seed")).startsWith("SUCCESSFUL");
-        assertThat(onlyResult("lists_and_counts_seeds")).contains("FAILED", "cannot also have seedCount");
-    }
-
-    @Test
-    void single_listed_seed_causes_a_warning() {
-        PrintStream original = System.out;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        try {
-            assertThat(onlyResult("lists_one_seed")).startsWith("SUCCESSFUL");
-            run("ends_before_the_failing_seed");
-        } finally {
-            System.setOut(original);
-        }
-        assertThat(printed.toString(StandardCharsets.UTF_8))
-                .containsOnlyOnce("warning: @OnMachine")
-                .contains("runs only seed 50. Write seedCount = 50");
     }
 
     @Test
@@ -213,7 +194,6 @@ class JunitResultsTest {
     }
 
     @EnabledIf(Launches.IS_LAUNCHED)
-    @SuppressWarnings("deprecation") // some samples list their seeds
     static class Samples {
         private volatile boolean isDone;
 
@@ -224,7 +204,7 @@ class JunitResultsTest {
         }
 
         @Test
-        @OnMachine(seeds = 3)
+        @OnMachine(from = 3)
         void fails_after_an_hour() throws InterruptedException {
             Thread.sleep(3_000_000);
             System.out.println("an hour is over");
@@ -279,19 +259,7 @@ class JunitResultsTest {
         }
 
         @Test
-        @OnMachine(seeds = 50)
-        void lists_one_seed(Sim sim) {
-            assertThat(sim.seed()).isEqualTo(50);
-        }
-
-        @Test
-        @OnMachine(
-                seeds = {2, 3},
-                seedCount = 2)
-        void lists_and_counts_seeds() {}
-
-        @Test
-        @OnMachine(seeds = {})
+        @OnMachine(seedCount = 0)
         void no_seeds() {}
 
         @Test

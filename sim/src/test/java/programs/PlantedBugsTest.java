@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -73,7 +74,7 @@ class PlantedBugsTest {
                 sim.server("one", Transfers.class, "monitors");
                 sim.runFor(Duration.ofSeconds(1));
             });
-            counts.add(ended.checks().passedOver().get("Deadlock"));
+            counts.add(Simulator.of(ended).checks().passedOver().get("Deadlock"));
         }
         assertThat(counts).contains(1L).isSubsetOf(0L, 1L);
     }

@@ -80,7 +80,8 @@ class LateStepsTest {
 
         Sim first = failed.get(0);
         Plan plan = Switches.expansions(
-                        first.plan(), Simulator.of(first).schedule().switches())
+                        Simulator.of(first).plan(),
+                        Simulator.of(first).schedule().switches())
                 .get(0);
         assertThat(PlanText.write(plan)).contains("~" + step);
         Sim replayed = Plays.replay(plan, simulation);

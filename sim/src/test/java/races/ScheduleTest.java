@@ -107,8 +107,10 @@ class ScheduleTest {
         for (long seed = 1; seed <= 9; seed++) {
             Sim random = Plays.pass(seed, COUNTING);
             List<Plan> plans = Switches.expansions(
-                    random.plan(), Simulator.of(random).schedule().switches());
-            Plan complete = plans.isEmpty() ? Switches.withOnly(random.plan(), List.of()) : plans.get(plans.size() - 1);
+                    Simulator.of(random).plan(), Simulator.of(random).schedule().switches());
+            Plan complete = plans.isEmpty()
+                    ? Switches.withOnly(Simulator.of(random).plan(), List.of())
+                    : plans.get(plans.size() - 1);
 
             Sim planned = Plays.replay(PlanText.read(PlanText.write(complete)), COUNTING);
 
@@ -129,7 +131,7 @@ class ScheduleTest {
             assertThat(Simulator.of(sim).schedule().coverage())
                     .extracting(SiteCoverage::called)
                     .containsOnly("incrementAndGet");
-            assertThat(sim.plan().knobs()).doesNotContainKey("scheduling");
+            assertThat(Simulator.of(sim).plan().knobs()).doesNotContainKey("scheduling");
         }
     }
 
@@ -254,7 +256,7 @@ class ScheduleTest {
 
     private static Machine append(Sim sim, List<TimedFault> faults) {
         Machine machine = Played.once(sim, "app", Appender.class);
-        sim.faults(faults);
+        Simulator.of(sim).faults(faults);
         sim.runFor(Duration.ofSeconds(1));
         return machine;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.engine.batch.ShardResult;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -109,7 +110,9 @@ class BatchOptionsTest {
         @SimTest(seeds = 4)
         void fails_in_seed_three(Sim sim) {
             sim.start(1, host -> (from, message) -> {});
-            sim.faults(List.of(new TimedFault(sim.seed() * 1_000_000, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000))));
+            Simulator.of(sim)
+                    .faults(List.of(
+                            new TimedFault(sim.seed() * 1_000_000, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000))));
             sim.runFor(Duration.ofSeconds(1));
             sim.sometimes("even seed", sim.seed() % 2 == 0);
             sim.sometimes("late seed", sim.seed() > 100);

@@ -109,7 +109,7 @@ class CostlySearchTest {
             assertThat(sim.nemesis().history().begun())
                     .as("killed after %d runs with cheap faults", Integer.getInteger(RUNS, 0))
                     .noneMatch(begun -> FaultVariants.groupOf(begun.fault()) == FaultVariants.Group.CRASH);
-            if (!sim.plan().faults().isEmpty()) {
+            if (!Simulator.of(sim).plan().faults().isEmpty()) {
                 countRun();
             }
         }
@@ -118,7 +118,7 @@ class CostlySearchTest {
         void charges_twice(Sim sim) {
             List<String> ledger = shop(sim, 1_500_000, Faults.of(FaultKind.PAUSE, FaultKind.RESET));
             assumeTrue(
-                    sim.seed() > 1 || sim.plan().faults().isEmpty(),
+                    sim.seed() > 1 || Simulator.of(sim).plan().faults().isEmpty(),
                     "the first random seed must leave the bug to the sweep");
             assertThat(ledger).filteredOn(entry -> entry.startsWith("charge")).doesNotHaveDuplicates();
         }

@@ -7,6 +7,7 @@ import static services.TestServers.ping;
 
 import dev.ariadne.sim.harness.Client;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import java.net.InetAddress;
@@ -42,17 +43,16 @@ class ClientsTest {
             assertThat(client.retryAndGet(() -> "result")).isEqualTo("result");
         });
         sim.run();
-        assertThat(sim.operationCounts())
+        assertThat(Simulator.of(sim).operationCounts().all())
                 .isEqualTo(Map.of("client requests", 2L, "completed operations", 2L, "failed operations", 1L));
         assertThat(writer.log()).contains("SocketTimeoutException");
     }
 
     @SimTest(seeds = 1)
-    @SuppressWarnings("deprecation") // tests eventually
     void waits_return_as_soon_as_their_condition_holds(Sim sim) {
         Machine echo = sim.server("echo", Echo.class);
         sim.await("the server starts", ofSeconds(1), () -> echo.log().contains("starting"));
-        sim.eventually(ofSeconds(60), () -> assertThat(echo.log()).contains("listening"));
+        sim.await("the server listens", ofSeconds(60), () -> echo.log().contains("listening"));
         assertThat(sim.world().now() / 1e9).isBetween(3.0, 3.1);
     }
 
@@ -150,19 +150,11 @@ class ClientsTest {
         sim.await("a leader is elected", ofSeconds(5), () -> false);
     }
 
-    @SuppressWarnings("deprecation") // tests eventually
-    static void assertsInVain(Sim sim) {
-        Machine echo = sim.server("echo", Echo.class);
-        sim.eventually(ofSeconds(5), () -> assertThat(echo.log()).contains("elected"));
-    }
-
     @Test
     void a_wait_that_times_out_explains_itself() {
         assertThat(runs.failure("awaitsInVain"))
                 .contains(
                         "Timed out after 5 s waiting until a leader is elected.\necho is down, with exit status 137.");
-        assertThat(runs.failure("assertsInVain"))
-                .contains("still failed after 5 s", "listening on 7000", "elected", "echo is running.");
     }
 
     static void breaksInvariant(Sim sim) {

@@ -60,7 +60,7 @@ class FaultsTest {
         Machine echo = sim.server("echo", Echo.class).readyOnPort(PORT).mustStayUp();
         addPinger(sim, 70);
         sim.run(Faults.of(POWER_LOSS).during(ofSeconds(1_000)));
-        assertThat(sim.faultCounts().get("POWER_LOSS")).isPositive();
+        assertThat(Simulator.of(sim).faultCounts().get("POWER_LOSS")).isPositive();
         assertThat(sim.world().now() / 1e9).as("the run ends with its clients").isLessThan(200);
         assertThat(echo.log()).endsWith("listening on 7000\n");
     }
@@ -77,7 +77,7 @@ class FaultsTest {
             }
         });
         sim.run(Faults.of(PAUSE).during(ofSeconds(20)).every(ofSeconds(1)).lasting(ofMillis(300)));
-        List<TimedFault> faults = sim.plan().faults();
+        List<TimedFault> faults = Simulator.of(sim).plan().faults();
         assertThat(faults).hasSizeBetween(10, 40).allMatch(timed -> ((Fault.Pause) timed.fault()).nanos() <= 300e6);
         assertThat((faults.get(faults.size() - 1).at() - start) / 1e9).isBetween(18.0, 20.0);
     }
@@ -96,7 +96,9 @@ class FaultsTest {
                 .during(ofSeconds(8))
                 .every(ofMillis(100))
                 .lasting(ofMillis(50)));
-        assertThat(sim.faultCounts()).containsOnlyKeys("PARTITION", "RESET").doesNotContainValue(0L);
+        assertThat(Simulator.of(sim).faultCounts())
+                .containsOnlyKeys("PARTITION", "RESET")
+                .doesNotContainValue(0L);
     }
 
     @SimTest(seeds = 3)
@@ -133,7 +135,7 @@ class FaultsTest {
         assertThat(sim.warnings()).isEmpty();
         Simulator.of(sim).faults(FaultLimits.upTo(ofSeconds(1)).only(CRASH, RESET));
         assertThat(sim.warnings()).singleElement().asString().contains("RESET never occurs");
-        assertThat(sim.faultCounts()).containsEntry("RESET", 0L);
+        assertThat(Simulator.of(sim).faultCounts()).containsEntry("RESET", 0L);
         sim.runFor(ofSeconds(1));
     }
 
@@ -142,7 +144,7 @@ class FaultsTest {
         List<String> events = new ArrayList<>();
         sim.server("echo", Echo.class);
         sim.run(Faults.of().plus("flag", echo -> events.add("set"), echo -> events.add("clear")));
-        long count = sim.faultCounts().get("flag");
+        long count = Simulator.of(sim).faultCounts().get("flag");
         assertThat(events).hasSize(2 * (int) count).startsWith("set").endsWith("clear");
     }
 
@@ -152,7 +154,7 @@ class FaultsTest {
         sim.run(Faults.of().plus("admin", server -> sim.clients(1, client -> ping(server.name()))));
         assertThat(echo.readBytes("data"))
                 .isNotEmpty()
-                .hasSize(1024 * sim.faultCounts().get("admin").intValue());
+                .hasSize(1024 * Simulator.of(sim).faultCounts().get("admin").intValue());
     }
 
     static void poisoned(Sim sim) {
@@ -166,7 +168,7 @@ class FaultsTest {
     void a_custom_fault_is_saved_in_the_plan_and_shrunk() throws PlanFormatException {
         Sim failed = runs.seed("poisoned", 1);
         assertThat(Runs.describe(failed)).contains("cannot restart");
-        Plan saved = PlanText.read(PlanText.write(failed.plan()));
+        Plan saved = PlanText.read(PlanText.write(Simulator.of(failed).plan()));
         Plan shrunk = Shrinker.shrink(saved, plan -> runs.plan("poisoned", plan).violation() != null, 100);
         assertThat(saved.faults()).hasSizeGreaterThan(5);
         assertThat(shrunk.faults())
@@ -193,12 +195,13 @@ class FaultsTest {
         runs.seed(method, 0); // the first run in a JVM also initializes parts of the JDK
         for (long seed = 1; seed <= seeds; seed++) {
             Sim original = runs.seed(method, seed);
-            Sim replay = runs.plan(method, original.plan());
+            Sim replay = runs.plan(method, Simulator.of(original).plan());
             assertThat(Runs.describe(original)).isEqualTo("passed");
-            assertThat(replay.plan()).isEqualTo(original.plan());
+            assertThat(Simulator.of(replay).plan())
+                    .isEqualTo(Simulator.of(original).plan());
             assertThat(replay.world().trace().hash())
                     .isEqualTo(original.world().trace().hash());
-            original.faultCounts().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
+            Simulator.of(original).faultCounts().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
         }
         return counts;
     }
@@ -236,7 +239,7 @@ class FaultsTest {
     @Test
     void a_swarm_gives_seeds_different_subsets() {
         assertThat(LongStream.rangeClosed(1, 10)
-                        .mapToObj(seed -> runs.seed("swarm", seed).faultCounts())
+                        .mapToObj(seed -> Simulator.of(runs.seed("swarm", seed)).faultCounts())
                         .map(counts -> (counts.get("a") > 0 ? "a" : "") + (counts.get("b") > 0 ? "b" : "")))
                 .containsOnly("a", "b", "ab");
     }

@@ -3,6 +3,7 @@ package services;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.UnfinishedWork;
 import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.loading.RewriteOptions;
@@ -51,7 +52,7 @@ public record Runs(Class<?> owner) {
                     owner,
                     new RewriteOptions(
                             false, false, OwnPackages.NONE, sim.world().trace().probes()));
-            sim.atEnd(classes::close);
+            Simulator.of(sim).atEnd(classes::close);
             Method method = classes.find(owner).getDeclaredMethod(name, Sim.class);
             Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
             method.setAccessible(true);

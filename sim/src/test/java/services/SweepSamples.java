@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
@@ -332,7 +333,7 @@ class SweepSamples {
             machine.pause(ofSeconds(3));
         });
         sim.run();
-        assertThat(sim.operationCounts()).containsKey("failed operations");
+        assertThat(Simulator.of(sim).operationCounts().all()).containsKey("failed operations");
     }
 
     @SimTest(seeds = 2)

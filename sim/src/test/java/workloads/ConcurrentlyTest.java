@@ -3,6 +3,7 @@ package workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.workload.Concurrently;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
@@ -95,7 +96,7 @@ class ConcurrentlyTest {
             Sim run = runs.seed(method, 1);
 
             assertThat(Runs.describe(run)).containsPattern("task-2-task-1 is still at .*awaitSignal");
-            assertThat(run.checks().where().getStackTrace())
+            assertThat(Simulator.of(run).checks().where().getStackTrace())
                     .extracting(StackTraceElement::getMethodName)
                     .contains("awaitSignal");
         }

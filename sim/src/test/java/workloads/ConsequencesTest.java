@@ -114,7 +114,7 @@ class ConsequencesTest {
     @ParameterizedTest
     @CsvSource({"hangs, Operation never ended", "hangsInTask, Operation never ended", "keepsNull, No recovery"})
     void plan_of_an_earlier_release_still_ends_at_a_consequence(String method, String consequence) {
-        Plan plan = RUNS.seed(method, IDLE_SEED).plan();
+        Plan plan = Simulator.of(RUNS.seed(method, IDLE_SEED)).plan();
         plan = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !Knob.isOfWorkloads(name)));
         String known = Simulator.of(RUNS.plan(method, plan))
                 .alarms()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.net.Socket;
@@ -155,8 +156,9 @@ class ErrorRuleTest {
     /** The stack locates the finding, whose ID must be the same in every JVM. */
     @Test
     void stack_of_a_waiting_client_has_no_class_whose_name_contains_an_address() {
-        Throwable where =
-                new Runs(ErrorRuleTest.class).seed("waitsForLock", 1).checks().where();
+        Throwable where = Simulator.of(new Runs(ErrorRuleTest.class).seed("waitsForLock", 1))
+                .checks()
+                .where();
 
         assertThat(where.getSuppressed()[0].getStackTrace())
                 .extracting(StackTraceElement::getClassName)

@@ -11,6 +11,7 @@ import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -155,7 +156,7 @@ class FirstRunTest {
         private final HttpScript script = HttpScript.to("http://shop:8080");
 
         private Machine start(Sim sim) {
-            sim.atEnd(() -> System.out.print((BOOTED + "\n").repeat(shop.boots)));
+            Simulator.of(sim).atEnd(() -> System.out.print((BOOTED + "\n").repeat(shop.boots)));
             return sim.server("shop", shop::serve).readyOnPort(8080);
         }
 

@@ -70,7 +70,7 @@ class GenericChecksTest {
     }
 
     private static String topOfStack(Sim run) {
-        return List.of(run.checks().where().getStackTrace()).toString();
+        return List.of(Simulator.of(run).checks().where().getStackTrace()).toString();
     }
 
     // Recovery.
@@ -202,14 +202,18 @@ class GenericChecksTest {
     @Test
     void plan_keeps_the_reference_so_that_its_replay_agrees() {
         Sim run = RUNS.seed("alwaysFlaky", 1);
-        String knob = run.plan().knobs().keySet().stream()
+        String knob = Simulator.of(run).plan().knobs().keySet().stream()
                 .filter(name -> name.endsWith("successes-per-mille"))
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(RUNS.plan("alwaysFlaky", run.plan()).world().trace().hash())
+        assertThat(RUNS.plan("alwaysFlaky", Simulator.of(run).plan())
+                        .world()
+                        .trace()
+                        .hash())
                 .isEqualTo(run.world().trace().hash());
-        assertThat(Runs.describe(RUNS.plan("alwaysFlaky", run.plan().withKnob(knob, "900"))))
+        assertThat(Runs.describe(
+                        RUNS.plan("alwaysFlaky", Simulator.of(run).plan().withKnob(knob, "900"))))
                 .contains("but 90% do without faults");
     }
 
@@ -598,7 +602,7 @@ class GenericChecksTest {
 
     @Test
     void plan_decides_whether_the_system_idles() {
-        Plan plan = RUNS.seed("leaksWhenReconnecting", 1).plan();
+        Plan plan = Simulator.of(RUNS.seed("leaksWhenReconnecting", 1)).plan();
         String knob = "workload.idle-inspection";
 
         assertThat(plan.knobs()).containsEntry(knob, "false");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.loading.RewriteOptions;
@@ -60,7 +61,7 @@ class HttpScriptTest {
                                     false,
                                     OwnPackages.NONE,
                                     sim.world().trace().probes()));
-                    sim.atEnd(classes::close);
+                    Simulator.of(sim).atEnd(classes::close);
                     sim.accept(GenericCheck.PROGRAMMING_ERROR, "This must not hide a wrong response.");
                     if (!mode.equals("cold cache")) {
                         sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The shop imitates outages.");

@@ -45,7 +45,9 @@ class HttpSessionTest {
     private static void assertAllSucceed(Sim sim, HttpScript... scripts) {
         start(sim, scripts);
         sim.run();
-        assertThat(sim.operationCounts()).containsKey("completed operations").doesNotContainKey("failed operations");
+        assertThat(Simulator.of(sim).operationCounts().all())
+                .containsKey("completed operations")
+                .doesNotContainKey("failed operations");
     }
 
     static void automaticCookies(Sim sim) {
@@ -65,7 +67,10 @@ class HttpSessionTest {
     void run_without_faults_chooses_the_cookies_and_the_plan_keeps_them() {
         Sim run = RUNS.seed("automaticCookies", 1);
         assertThat(Runs.describe(run)).isEqualTo("passed");
-        assertThat(RUNS.plan("automaticCookies", run.plan()).world().trace().hash())
+        assertThat(RUNS.plan("automaticCookies", Simulator.of(run).plan())
+                        .world()
+                        .trace()
+                        .hash())
                 .isEqualTo(run.world().trace().hash());
     }
 
@@ -296,7 +301,7 @@ class HttpSessionTest {
             one.start();
         });
         sim.run();
-        assertThat(sim.operationCounts()).containsKey("failed operations");
+        assertThat(Simulator.of(sim).operationCounts().all()).containsKey("failed operations");
         assertThat(String.join("", sim.warnings())).contains("404 after an acknowledged write");
     }
 

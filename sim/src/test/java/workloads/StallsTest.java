@@ -50,14 +50,17 @@ class StallsTest {
     @Test
     void final_read_is_stalled_only_in_a_plan_of_an_earlier_release() {
         Sim run = RUNS.plan("readsFinally", STALLS);
-        Plan earlier = run.plan().withKnobs(Maps.filterKeys(run.plan().knobs(), name -> !Knob.isOfWorkloads(name)));
+        Plan earlier = Simulator.of(run)
+                .plan()
+                .withKnobs(Maps.filterKeys(Simulator.of(run).plan().knobs(), name -> !Knob.isOfWorkloads(name)));
         Sim stalled = RUNS.plan("readsFinally", earlier);
 
         assertThat(Runs.describe(run)).isEqualTo("passed");
         assertThat(Runs.describe(stalled)).contains("final read");
 
         Plan listed = Switches.expansions(
-                        run.plan(), Simulator.of(stalled).schedule().switches())
+                        Simulator.of(run).plan(),
+                        Simulator.of(stalled).schedule().switches())
                 .get(0);
         assertThat(Runs.describe(RUNS.plan("readsFinally", listed))).isEqualTo("passed");
     }

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Task;
@@ -48,7 +49,9 @@ class WorkloadTest {
                 .within(ofSeconds(1));
         sim.run(briefly(Faults.usual()));
         assertThat(load.acknowledged()).isNotEmpty().doesNotHaveDuplicates().isSubsetOf(load.attempted());
-        assertThat(sim.faultCounts()).containsKeys("CRASH", "BLACK_HOLE").doesNotContainKey("DISK_FULL");
+        assertThat(Simulator.of(sim).faultCounts())
+                .containsKeys("CRASH", "BLACK_HOLE")
+                .doesNotContainKey("DISK_FULL");
         assertThat(sim.warnings()).isEmpty();
     }
 
@@ -83,7 +86,9 @@ class WorkloadTest {
         sim.server("server", Echo.class);
         sim.workload("app", id -> Echo.once(id, 500)).threads(1);
         sim.run(briefly(Faults.usual().without(BLACK_HOLE, CRASH).and(KILL)));
-        assertThat(sim.faultCounts()).containsKeys("KILL", "PAUSE").doesNotContainKeys("BLACK_HOLE", "CRASH");
+        assertThat(Simulator.of(sim).faultCounts())
+                .containsKeys("KILL", "PAUSE")
+                .doesNotContainKeys("BLACK_HOLE", "CRASH");
     }
 
     /** Runs the test on a machine, as for a Spring test. */
@@ -215,7 +220,9 @@ class WorkloadTest {
     @SimTest(seeds = 1)
     void a_script_of_http_requests_is_an_operation(Sim sim) {
         script(sim, "/notes/{id}", "/notes/{id}");
-        assertThat(sim.operationCounts()).containsKey("completed operations").doesNotContainKey("failed operations");
+        assertThat(Simulator.of(sim).operationCounts().all())
+                .containsKey("completed operations")
+                .doesNotContainKey("failed operations");
     }
 
     static void wrongResponse(Sim sim) {

@@ -81,7 +81,7 @@ public final class Worker {
         if (violation != null && (verdict.isEmpty() || verdict.equals(Launcher.PASSED))) {
             verdict = REJECTED + violation.check() + ": " + violation.detail();
             StringWriter stack = new StringWriter();
-            Throwable cause = ended.checks().where();
+            Throwable cause = Simulator.of(ended).checks().where();
             if (cause != null) {
                 cause.printStackTrace(new PrintWriter(stack));
             }

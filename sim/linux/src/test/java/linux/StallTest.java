@@ -6,6 +6,7 @@ import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestClasses;
@@ -62,7 +63,7 @@ class StallTest {
             start(sim, 900_000);
             // A machine can run only code that was loaded as that of a @SimTest.
             TestClasses classes = TestClasses.of(StallTest.class);
-            sim.atEnd(classes::close);
+            Simulator.of(sim).atEnd(classes::close);
             Method method = classes.find(StallTest.class).getDeclaredMethod("waitForClient", Sim.class);
             method.setAccessible(true);
             method.invoke(null, sim);

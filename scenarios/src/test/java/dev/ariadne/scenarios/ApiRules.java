@@ -73,7 +73,7 @@ final class ApiRules {
         return used;
     }
 
-    /** Returns the top-level API types that are neither deprecated nor named in a code span of the text. */
+    /** Returns the top-level API types that are not named in a code span of the text. */
     static SortedSet<String> undocumentedTypes(Collection<JavaClass> types, String markdown) {
         Set<String> words = CODE_SPAN
                 .matcher(markdown)
@@ -81,22 +81,13 @@ final class ApiRules {
                 .flatMap(span -> Pattern.compile("\\W+").splitAsStream(span.group()))
                 .collect(toSet());
         return unmarkedTypes(types.stream()
-                .filter(type -> !type.isAnnotatedWith(Deprecated.class) && !words.contains(type.getSimpleName()))
+                .filter(type -> !words.contains(type.getSimpleName()))
                 .toList());
     }
 
     /** Returns the supported methods of {@code Sim} that the text does not mention. */
     static Set<String> undocumentedMethods(JavaClass sim, String text) {
         return Sets.difference(supportedMethods(sim), calls(text));
-    }
-
-    /** Returns the methods of {@code Sim} that the text mentions, although all their overloads are deprecated or internal. */
-    static Set<String> unsupportedCalls(JavaClass sim, String text) {
-        Set<String> all = sim.getAllMethods().stream()
-                .filter(ApiRules::isAccessible)
-                .map(JavaMember::getName)
-                .collect(toSet());
-        return Sets.intersection(calls(text), Sets.difference(all, supportedMethods(sim)));
     }
 
     private static Set<String> supportedMethods(JavaClass type) {

@@ -24,7 +24,6 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -127,44 +126,27 @@ public class ApiTest {
                 .filter(type -> type.getName().startsWith("dev.ariadne.sim."))
                 .toList();
         assertThat(ApiRules.undocumentedTypes(simulator, manual()))
-                .as("Describe these types in the manual, deprecate them, or mark them @Internal")
+                .as("Describe these types in the manual, or mark them @Internal")
                 .isEmpty();
     }
 
     @Test
     void the_reference_describes_every_method_of_sim() throws IOException {
         assertThat(ApiRules.undocumentedMethods(sim(), page("api.md")))
-                .as("Describe these methods in api.md, deprecate them, or mark them @Internal")
+                .as("Describe these methods in api.md, or mark them @Internal")
                 .isEmpty();
     }
 
     @Test
-    void the_manual_and_the_examples_call_only_supported_methods_of_sim() throws IOException {
-        StringBuilder text = new StringBuilder(manual()).append(Files.readString(TOP.resolve("README.md")));
-        for (String folder : List.of("template", "scenarios/examples")) {
-            try (Stream<Path> files = Files.walk(TOP.resolve(folder))) {
-                for (Path file :
-                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                    text.append(Files.readString(file));
-                }
-            }
-        }
-        assertThat(ApiRules.unsupportedCalls(sim(), text.toString()))
-                .as("These methods are deprecated or internal")
-                .isEmpty();
-    }
-
-    @Test
-    void the_rules_detect_gaps_in_the_manual_and_unsupported_calls() {
+    void the_rules_detect_gaps_in_the_manual() {
         JavaClasses samples = new ClassFileImporter().importClasses(Sim.class, Budget.class, Mixer.class);
         assertThat(ApiRules.undocumentedTypes(samples, "`Sim` has a Budget, unlike `BudgetPlan`."))
                 .containsExactly(Budget.class.getName());
 
-        String page = "Call `sim.server(name)`, `sim.heal()` and `sim.planned`. Set `-Dsim.faults` and `-Dsim.seed`.";
+        String page = "Call `sim.server(name)`. Set `-Dsim.seed`.";
         assertThat(ApiRules.undocumentedMethods(sim(), page))
                 .contains("client", "seed")
-                .doesNotContain("server", "runUntil", "attachments");
-        assertThat(ApiRules.unsupportedCalls(sim(), page)).containsExactly("heal", "planned");
+                .doesNotContain("server");
     }
 
     private static JavaClass sim() {
@@ -185,9 +167,8 @@ public class ApiTest {
         return text.toString();
     }
 
-    /** Returns a page of the manual, without its last section if that lists deprecated methods. */
     private static String page(String name) throws IOException {
-        return Files.readString(TOP.resolve("docs").resolve(name)).replaceAll("(?s)\n## Deprecated.*", "\n");
+        return Files.readString(TOP.resolve("docs").resolve(name));
     }
 
     private static Set<String> declared() throws IOException {

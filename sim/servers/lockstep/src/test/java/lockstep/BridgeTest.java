@@ -138,11 +138,11 @@ class BridgeTest {
             queries.clear();
             return Simulator.play(sim -> awaitClock(sim, queries), spec, Budget.USUAL, new Trace());
         };
-        Plan plan = run.apply(RunSpec.ofSeed(1)).plan();
+        Plan plan = Simulator.of(run.apply(RunSpec.ofSeed(1))).plan();
         List<Long> polls = List.copyOf(queries);
         assertThat(polls).hasSizeBetween(2, 20);
 
-        assertThat(run.apply(RunSpec.replaying(plan)).plan()).isEqualTo(plan);
+        assertThat(Simulator.of(run.apply(RunSpec.replaying(plan))).plan()).isEqualTo(plan);
         assertThat(queries).isEqualTo(polls);
     }
 

@@ -75,7 +75,8 @@ class BookShopTest {
         Sim raced = run.apply(RunSpec.withRaces(1));
         assertThat(Runs.outcome(raced))
                 .startsWith("Wrong data: Two concurrent copies of DELETE /orders/{id} left extra rows in voucher");
-        assertThat(Runs.hash(run.apply(RunSpec.replaying(raced.plan())))).isEqualTo(Runs.hash(raced));
+        assertThat(Runs.hash(run.apply(RunSpec.replaying(Simulator.of(raced).plan()))))
+                .isEqualTo(Runs.hash(raced));
     }
 
     @Test

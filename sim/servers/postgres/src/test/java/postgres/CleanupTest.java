@@ -3,6 +3,7 @@ package postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.postgres.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ class CleanupTest {
         Runs.play(1, sim -> {
             data.add(Path.of(
                     Postgres.on(sim, "db").queryColumn("show data_directory").get(0)));
-            throw sim.fail("on purpose");
+            throw Simulator.of(sim).fail("on purpose");
         });
         assertThat(data.get(0).getParent()).doesNotExist();
         assertThat(ProcessHandle.current().descendants().toList()).noneMatch(CleanupTest::isPostgres);

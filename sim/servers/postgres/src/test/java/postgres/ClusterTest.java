@@ -10,7 +10,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.postgres.Postgres;
-import dev.ariadne.sim.postgres.PostgresCluster;
 import dev.ariadne.sim.postgres.Schema;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -138,18 +137,6 @@ class ClusterTest {
         db.primary().start();
         assertThat(db.queryColumn("select data from pg_logical_slot_get_changes('changes', null, null)"))
                 .contains("table public.orders: INSERT: id[integer]:7");
-    }
-
-    @SimTest(seeds = 1)
-    @SuppressWarnings("deprecation")
-    void the_former_class_waits_in_its_statements_and_changes_a_setting_between_starts(Sim sim) {
-        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA);
-        db.execute("select pg_sleep(2)");
-        assertThat(sim.world().now()).isGreaterThan(2_000_000_000L);
-        db.setting("work_mem", "7MB").primary().kill();
-        db.primary().start();
-        assertThat(db.queryColumn("show work_mem")).containsExactly("7MB");
-        assertThat(db.url()).isEqualTo("jdbc:postgresql://db/app?targetServerType=primary");
     }
 
     @SimTest(seeds = 1)

@@ -3,6 +3,7 @@ package postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
@@ -34,8 +35,8 @@ class DeterminismTest {
         Map<String, Long> reached = new TreeMap<>();
         Map<String, Long> faults = new TreeMap<>();
         for (Sim sim : first.values()) {
-            sim.checks().reached().forEach((name, count) -> reached.merge(name, count, Long::sum));
-            sim.faultCounts().forEach((name, count) -> faults.merge(name, count, Long::sum));
+            Simulator.of(sim).checks().reached().forEach((name, count) -> reached.merge(name, count, Long::sum));
+            Simulator.of(sim).faultCounts().forEach((name, count) -> faults.merge(name, count, Long::sum));
         }
         reached.values().removeIf(count -> count == 0);
         assertThat(reached).containsKeys(MixedWorkload.ERRORS.values().toArray(String[]::new));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
@@ -64,7 +65,7 @@ class DualWriteTest {
         sim.runFor(Duration.ofMillis(2));
         service.kill();
         sim.runFor(Duration.ofMillis(100));
-        sim.fail("the check failed");
+        Simulator.of(sim).fail("the check failed");
     }
 
     static void killBeforeMessage(Sim sim) {

@@ -16,6 +16,7 @@ import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.report.Isolation;
 import dev.ariadne.sim.harness.Client;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
@@ -72,7 +73,8 @@ class IsolationTest {
         Collection<Sim> runs = new Runs(IsolationTest.class, level).seeds(SEEDS).values();
         assertThat(runs).extracting(Runs::outcome).hasSize(SEEDS).containsOnly("passed");
         Map<String, Long> seeds = new TreeMap<>();
-        runs.forEach(sim -> sim.checks().reached().keySet().forEach(name -> seeds.merge(name, 1L, Long::sum)));
+        runs.forEach(
+                sim -> Simulator.of(sim).checks().reached().keySet().forEach(name -> seeds.merge(name, 1L, Long::sum)));
         seeds.keySet().removeIf(name -> name.endsWith("-process") || name.endsWith("-realtime"));
         System.out.println(level + ", " + SEEDS + " seeds; seeds with each anomaly: " + seeds);
         return seeds;

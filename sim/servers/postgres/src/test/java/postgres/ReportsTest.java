@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
@@ -123,8 +124,8 @@ class ReportsTest {
                 .findFirst()
                 .orElseThrow();
         Predicate<Plan> fails = plan -> hasDuplicate.test(runs.plan(plan, new Trace()));
-        Plan shrunk = Shrinker.shrink(failed.plan(), fails, 20);
-        assertThat(failed.plan().faults()).hasSizeGreaterThan(1);
+        Plan shrunk = Shrinker.shrink(Simulator.of(failed).plan(), fails, 20);
+        assertThat(Simulator.of(failed).plan().faults()).hasSizeGreaterThan(1);
         assertThat(shrunk.faults()).singleElement().asString().contains("lost-commit-response.db");
 
         Chronicle chronicle = new Chronicle();

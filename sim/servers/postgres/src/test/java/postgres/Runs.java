@@ -8,6 +8,7 @@ import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Chronicle;
@@ -69,7 +70,7 @@ record Runs(Class<?> owner, String method) {
     private Simulation simulation() {
         return sim -> {
             TestClasses classes = TestClasses.of(owner);
-            sim.atEnd(classes::close);
+            Simulator.of(sim).atEnd(classes::close);
             Method found = classes.find(owner).getDeclaredMethod(method, Sim.class);
             found.setAccessible(true);
             try {

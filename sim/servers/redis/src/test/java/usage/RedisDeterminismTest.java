@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.redis.Redis;
 import java.util.Arrays;
@@ -118,7 +119,7 @@ class RedisDeterminismTest {
             System.out.println("seed " + seed + " hash " + run.hash());
 
             assertThat(run.failure()).isEmpty();
-            assertThat(run.sim().faultCounts().values()).anyMatch(count -> count > 0);
+            assertThat(Simulator.of(run.sim()).faultCounts().values()).anyMatch(count -> count > 0);
             assertThat(run.linesWith(" -> ")).hasSizeGreaterThan(288);
             assertThat(TracedRun.untracedHash(Mix.class, seed))
                     .as("seed %d", seed)

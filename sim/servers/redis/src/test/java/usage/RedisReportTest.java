@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.redis.Redis;
 import io.lettuce.core.RedisClient;
@@ -26,7 +27,7 @@ class RedisReportTest {
             sim.client("second", () -> increment(100, 10));
             sim.after(ofMillis(50), () -> disturb(first));
             sim.run();
-            throw sim.fail("the counter is " + redis.get("counter"));
+            throw Simulator.of(sim).fail("the counter is " + redis.get("counter"));
         }
 
         private void increment(long delayMillis, long workMillis) throws InterruptedException {

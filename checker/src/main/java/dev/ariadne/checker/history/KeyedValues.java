@@ -13,11 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class KeyedValues {
     private KeyedValues() {}
 
-    /** Like {@link #areIn(History, Object)}, for an object that is initially empty. */
-    public static boolean areIn(History history) {
-        return areIn(history, null);
-    }
-
     /**
      * Returns whether the values are evidently pairs of key and value. That requires all values to be pairs, and at
      * least one operation that would make no sense on a single object. There are three such operations. The first is a

@@ -8,6 +8,7 @@ import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Partition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
@@ -35,7 +36,8 @@ public final class LinearizabilityChecker {
      */
     @Internal
     public static Verdict check(Engine engine, Model<?> model, History history, Limits limits) {
-        return check(engine, model.partitions(history), limits, 1).withOutcomes(OutcomeCounts.of(history));
+        Verdict verdict = check(engine, model.partitions(history), limits, 1);
+        return new Verdict(verdict.objects(), Optional.of(OutcomeCounts.of(history)));
     }
 
     /**

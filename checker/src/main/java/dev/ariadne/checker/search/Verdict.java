@@ -1,6 +1,5 @@
 package dev.ariadne.checker.search;
 
-import com.google.common.collect.ForwardingList;
 import dev.ariadne.checker.history.OutcomeCounts;
 import java.util.List;
 import java.util.Optional;
@@ -11,48 +10,23 @@ import org.jspecify.annotations.Nullable;
  * The verdict on a history, which is linearizable only if all of its objects are.
  *
  * @param objects the verdict on each object, in order of first use
+ * @param outcomes the numbers of successful, failed and indeterminate operations, if {@link LinearizabilityChecker} has
+ *     checked a whole history. A history without a successful operation is linearizable by definition, so check these
+ *     numbers too.
  */
-public record Verdict(List<OfObject> objects) {
+public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes) {
     private static final OfObject NONE = new OfObject(null, ObjectVerdict.linearizable(0, 0));
 
     /** The verdict on one object. The key is null if the operations have none. */
     public record OfObject(@Nullable Object key, ObjectVerdict verdict) {}
 
-    /**
-     * The objects of a verdict, with the counts of its history. A further record component would break the released
-     * constructor, equality and record patterns, so the list holds the counts.
-     */
-    private static final class CountedObjects extends ForwardingList<OfObject> {
-        private final List<OfObject> objects;
-        private final OutcomeCounts outcomes;
-
-        CountedObjects(List<OfObject> objects, OutcomeCounts outcomes) {
-            this.objects = objects;
-            this.outcomes = outcomes;
-        }
-
-        @Override
-        protected List<OfObject> delegate() {
-            return objects;
-        }
-    }
-
     public Verdict {
-        objects = objects instanceof CountedObjects ? objects : List.copyOf(objects);
+        objects = List.copyOf(objects);
     }
 
-    Verdict withOutcomes(OutcomeCounts outcomes) {
-        return new Verdict(new CountedObjects(objects, outcomes));
-    }
-
-    /**
-     * Returns the numbers of successful, failed and indeterminate operations in the history. A history without a successful
-     * operation is linearizable by definition, so check these numbers too. They do not affect {@link #equals}.
-     *
-     * @return the numbers, or nothing if this verdict was constructed directly instead of by {@link LinearizabilityChecker}
-     */
-    public Optional<OutcomeCounts> outcomes() {
-        return objects instanceof CountedObjects counted ? Optional.of(counted.outcomes) : Optional.empty();
+    /** Creates a verdict without the numbers of operations. */
+    public Verdict(List<OfObject> objects) {
+        this(objects, Optional.empty());
     }
 
     /** Returns the most severe answer of any object. */

@@ -132,11 +132,11 @@ class HistoryFormatsTest {
                 "{:process 0 :type :invoke :f :write :value [0 1]} {:process 0 :type :ok :f :write :value [0 1]}";
         String read = "{:process 0 :type :invoke :f :read :value %s} {:process 0 :type :ok :f :read :value [0 1]}";
         History keyed = JepsenReader.parse("in", pairs + read.formatted("[0 nil]"), false);
-        assertThat(KeyedValues.areIn(keyed)).isTrue();
+        assertThat(KeyedValues.areIn(keyed, null)).isTrue();
         assertThat(KeyedValues.apart(keyed))
                 .isEqualTo(JepsenReader.parse("in", pairs + read.formatted("[0 nil]"), true));
         History either = JepsenReader.parse("in", pairs + read.formatted("nil"), false);
-        assertThat(KeyedValues.areIn(either)).isFalse();
+        assertThat(KeyedValues.areIn(either, null)).isFalse();
         assertThat(KeyedValues.mayBeIn(either)).isTrue();
         assertThat(KeyedValues.apart(either)).isEqualTo(KeyedValues.apart(keyed));
     }

@@ -10,7 +10,6 @@ import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.OnlineChecker;
 import dev.ariadne.checker.search.Verdict;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,13 +37,9 @@ class VerdictCountsTest {
     }
 
     @Test
-    void verdict_has_counts_that_do_not_affect_equality() {
+    void verdict_has_the_counts_of_its_history() {
         Verdict verdict = LinearizabilityChecker.check(Models.register(), history.history(), Limits.steps(1000));
         assertThat(verdict.outcomes()).contains(COUNTS);
-
-        Verdict constructed = new Verdict(new ArrayList<>(verdict.objects()));
-        assertThat(constructed.outcomes()).isEmpty();
-        assertThat(verdict).isEqualTo(constructed).hasSameHashCodeAs(constructed);
     }
 
     @Test

@@ -92,15 +92,4 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
         return BackupFiles.restore(
                 origin, start -> SessionIds.restoredAt(start, state).pieces(), id, cluster, name, after, directory);
     }
-
-    /**
-     * Returns a revision beyond those of the backup's cluster.
-     *
-     * @deprecated Each restore chooses its own range of revisions, so a watch after this revision fails. Watch after the
-     *     revision that {@link #restore(int, List, String, long, Path)} returns.
-     */
-    @Deprecated
-    public long firstRevision() {
-        return NewCluster.beginning(snapshot.last()).index();
-    }
 }

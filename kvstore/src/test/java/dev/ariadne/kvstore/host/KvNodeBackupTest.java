@@ -111,23 +111,6 @@ class KvNodeBackupTest extends KvNodeFixture {
                 .startsWith("410 ");
     }
 
-    @Test
-    @SuppressWarnings("deprecation")
-    void watch_from_the_deprecated_first_revision_names_a_replacement_that_works() throws Exception {
-        Backup backup = Backup.read(smallBackup());
-        wipe(1);
-        long restored = backup.restore(1, cluster, "", 0, data(1));
-        start(1);
-        assertThat(ask(1, "PUT", "/v1/kv/later", "v")).isEqualTo("204 ");
-
-        String watch = "/v1/watch?wait=0&after=";
-        assertThat(ask(1, "GET", watch + backup.firstRevision(), ""))
-                .startsWith("410 ")
-                .contains("Backup.restore(id, cluster, name, after, directory)");
-        assertThat(ask(1, "GET", watch + restored, "")).startsWith("200 ").contains("later");
-        assertThat(ask(1, "GET", watch + 1, "")).startsWith("410 ").doesNotContain("Backup");
-    }
-
     private long openSession() throws Exception {
         return Long.parseLong(send(1, "POST", "/v1/sessions", "").body().replaceAll("\\D", ""));
     }

@@ -74,11 +74,6 @@ public final class PowerLoss {
      */
     public record Result(DiskModel diskModel, @Nullable Violation violation) {}
 
-    /** Runs a seed on the file system that the seed chooses, and returns its {@link Result#violation}. */
-    public @Nullable Violation play(long seed, Trace trace) {
-        return play(seed, null, trace).violation();
-    }
-
     /** Runs a seed on the given file system, or on the one that the seed chooses if the model is null. */
     public Result play(long seed, @Nullable DiskModel model, Trace trace) {
         Simulation simulation = sim -> {
@@ -92,7 +87,7 @@ public final class PowerLoss {
             Sim.play(simulation, 0, BUDGET, new Trace());
         }
         Sim sim = Sim.play(simulation, seed, BUDGET, trace);
-        return new Result(sim.diskModel(), sim.violation());
+        return new Result(Simulator.of(sim).diskModel(), sim.violation());
     }
 
     private final class Run {

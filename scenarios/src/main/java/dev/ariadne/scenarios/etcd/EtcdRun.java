@@ -81,7 +81,7 @@ public final class EtcdRun implements CheckedWorkload.Phases {
         plan.operations().forEach(timed -> checkOperation(timed, settings));
         return MachineRun.of(plan, trace, until, (sim, counts) -> {
             EtcdRun run = new EtcdRun(sim, plan, settings, counts);
-            sim.atEnd(() -> counts.add(Count.TERMS_WITH_LEADER, run.servers.termsWithLeader()));
+            Simulator.of(sim).atEnd(() -> counts.add(Count.TERMS_WITH_LEADER, run.servers.termsWithLeader()));
             return run;
         });
     }
@@ -109,7 +109,7 @@ public final class EtcdRun implements CheckedWorkload.Phases {
     @Override
     public void runPlan() {
         sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
-        sim.faults(plan.faults());
+        Simulator.of(sim).faults(plan.faults());
         workload.schedule(plan.operations());
         sim.afterEveryEvent(clients::checkSoFar);
         sim.timeout(RECOVERY);

@@ -78,7 +78,8 @@ public record MachineRun(Sim sim, Counts counts, History history) {
                 new Budget(eventsMax, Math.min(until, NANOS_MAX)),
                 trace);
         if (prepared.isEmpty()) {
-            Throwable thrown = Objects.requireNonNull(finished.checks().where());
+            Throwable thrown =
+                    Objects.requireNonNull(Simulator.of(finished).checks().where());
             Throwables.throwIfUnchecked(thrown);
             throw new IllegalStateException(thrown);
         }

@@ -96,7 +96,7 @@ final class JavaClients {
             machine.write(Credentials.FORGED_CERTIFICATE, other.issue("admin", machine.name()));
         }
         TestClasses classes = TestClasses.of(JavaClientProgram.class);
-        cluster.sim.atEnd(classes::close);
+        Simulator.of(cluster.sim).atEnd(classes::close);
         UnaryOperator<List<Object>> exchange = thread::exchange;
         try {
             machine.run((Task) classes.find(JavaClientProgram.class)

@@ -62,7 +62,7 @@ public final class ProductionRun implements CheckedWorkload.Phases {
             cluster.recipes.found(settings.machines().stream()
                     .map(machine -> cluster.newMachine())
                     .toList());
-            sim.faults(plan.faults());
+            Simulator.of(sim).faults(plan.faults());
             return new ProductionRun(plan, faults, cluster);
         });
     }

@@ -5,6 +5,7 @@ import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.steps.StepRun;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ record FinishedRun(Sim sim, RunReport report, @Nullable Throwable cause) {
                 sim.world().trace().hashText(),
                 Violation.firstOf(sim),
                 run.counts(),
-                sim.checks().reached(),
+                Simulator.of(sim).checks().reached(),
                 sim.nemesis().effects(),
                 run.history());
         return new FinishedRun(sim, report, null);

@@ -14,6 +14,7 @@ import dev.ariadne.scenarios.workload.Workload;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultAtlas;
 import dev.ariadne.sim.nemesis.Nemesis;
@@ -76,7 +77,7 @@ final class StoreRun {
                 what -> oracles().report("Reply", 0, what),
                 this::canSpare,
                 generations);
-        buggify = knobs.get(Knob.BUGGIFY) == 1 ? sim.buggify() : Buggify.off();
+        buggify = knobs.get(Knob.BUGGIFY) == 1 ? Simulator.of(sim).buggify() : Buggify.off();
         cluster.supervisor().buggify(buggify);
         nemesis = sim.nemesis();
         nemesis.resolveWith(word -> word.equals(KvCluster.LEADER) ? oracles().leader() : OptionalInt.empty());
@@ -101,7 +102,7 @@ final class StoreRun {
     static FinishedRun of(Plan plan, Trace trace, long until) {
         List<StoreRun> finished = new ArrayList<>();
         Sim sim = Sim.play(started -> finished.add(perform(started, plan, until)), plan, Budget.USUAL, trace);
-        Throwable thrown = sim.checks().where();
+        Throwable thrown = Simulator.of(sim).checks().where();
         if (thrown != null) {
             Throwables.throwIfUnchecked(thrown);
             throw new IllegalStateException(thrown);
@@ -133,7 +134,7 @@ final class StoreRun {
     }
 
     private List<TimedFault> faults() {
-        return sim.plan().faults();
+        return Simulator.of(sim).plan().faults();
     }
 
     /** Returns the situations that the run reached, and the rare code paths that it took. */
@@ -146,7 +147,7 @@ final class StoreRun {
     }
 
     private void perform() {
-        sim.faults(plan.faults());
+        Simulator.of(sim).faults(plan.faults());
         workload.schedule(plan.operations());
         cluster.startAll();
         if (plan.scenario().equals(Scenario.OPERATORS.text())) {

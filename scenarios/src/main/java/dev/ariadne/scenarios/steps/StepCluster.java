@@ -14,6 +14,7 @@ import dev.ariadne.scenarios.oracle.Oracles;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class StepCluster implements ObservedCluster {
         this.settings = settings;
         this.counts = counts;
         world = sim.world();
-        buggify = settings.knobs().get(Knob.BUGGIFY) == 1 ? sim.buggify() : Buggify.off();
+        buggify = settings.knobs().get(Knob.BUGGIFY) == 1 ? Simulator.of(sim).buggify() : Buggify.off();
         network = new StepNetwork(world, counts, settings.size());
         ids = IntStream.rangeClosed(1, settings.size()).boxed().toList();
         ids.forEach(id -> nodes.add(new StepNode(this, id)));

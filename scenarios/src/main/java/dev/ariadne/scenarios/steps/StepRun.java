@@ -10,6 +10,7 @@ import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.world.Trace;
@@ -61,7 +62,7 @@ public final class StepRun {
     public static StepRun of(Plan plan, Trace trace) {
         List<StepRun> finished = new ArrayList<>();
         Sim sim = Sim.play(started -> finished.add(new StepRun(started, plan).perform()), plan, Budget.USUAL, trace);
-        Throwable thrown = sim.checks().where();
+        Throwable thrown = Simulator.of(sim).checks().where();
         if (thrown != null) {
             Throwables.throwIfUnchecked(thrown);
             throw new IllegalStateException(thrown);

@@ -62,9 +62,18 @@ public final class SteadyEnsemble {
 
     private void play(Sim sim, int clients, Duration time, double[] cpu) throws ReflectiveOperationException {
         EnsembleSettings settings = new EnsembleSettings(
-                ZooKeeper.USUAL_VERSION, 3, 1, 0, 1, 2_000, 100_000, false, List.of(), sim.diskModel());
+                ZooKeeper.USUAL_VERSION,
+                3,
+                1,
+                0,
+                1,
+                2_000,
+                100_000,
+                false,
+                List.of(),
+                Simulator.of(sim).diskModel());
         Ensemble ensemble = new Ensemble(sim, settings, release.programs(), (server, why) -> {
-            throw sim.fail("zk" + server + " does not start: " + why);
+            throw Simulator.of(sim).fail("zk" + server + " does not start: " + why);
         });
         ensemble.start();
         List<Steady> callers = new ArrayList<>();
@@ -74,7 +83,7 @@ public final class SteadyEnsemble {
             }
             Class<?> type = release.programs().loadClass("zookeeper.Clients");
             TestClasses classes = TestClasses.of(type);
-            sim.atEnd(classes::close);
+            Simulator.of(sim).atEnd(classes::close);
             Simulator.of(sim)
                     .machine("clients", release.programs())
                     .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")

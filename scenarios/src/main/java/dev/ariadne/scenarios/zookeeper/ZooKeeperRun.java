@@ -33,7 +33,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -83,17 +82,6 @@ public final class ZooKeeperRun {
         return of(plan, trace, Long.MAX_VALUE);
     }
 
-    /**
-     * Returns the violation of a plan, or null if it has none or if the caller gives up at the violation's simulated time.
-     *
-     * @deprecated use {@link #of(Plan, Trace, long)}, which ends the run at the given time
-     */
-    @Deprecated
-    public static @Nullable Violation violation(Plan plan, LongPredicate givesUp) {
-        Violation violation = of(plan, new Trace()).violation();
-        return violation == null || givesUp.test(violation.at()) ? null : violation;
-    }
-
     /** Runs a plan without a warm-up run. The first run in a JVM may have a different trace than later ones. */
     static ZooKeeperRun once(Plan plan, Trace trace, long until) {
         ZooKeeperRun run = new ZooKeeperRun(plan);
@@ -135,7 +123,7 @@ public final class ZooKeeperRun {
         ClassLoader programs = release.programs();
         Class<?> type = programs.loadClass("zookeeper.Clients");
         TestClasses classes = TestClasses.of(type);
-        playing.atEnd(classes::close);
+        Simulator.of(playing).atEnd(classes::close);
         Ledger seen = new Ledger(what -> playing.always("Transactions", false, () -> what));
         ledger = seen;
         playing.diskModel(settings.diskModel());
@@ -152,7 +140,7 @@ public final class ZooKeeperRun {
                     what -> playing.always("Transactions", false, () -> what)));
         }
         playing.nemesis().resolveWith(word -> word.equals(ZooKeeper.LEADER) ? ensemble.leader() : OptionalInt.empty());
-        playing.faults(plan.faults());
+        Simulator.of(playing).faults(plan.faults());
         ensemble.start();
         Simulator.of(playing)
                 .machine("clients", programs)
@@ -341,7 +329,7 @@ public final class ZooKeeperRun {
     /** Returns the known violations that occurred. */
     public SortedMap<String, Long> situations() {
         TreeMap<String, Long> situations = new TreeMap<>();
-        sim().checks().passedOver().forEach((text, times) -> situations.put("known: " + text, times));
+        Simulator.of(sim()).checks().passedOver().forEach((text, times) -> situations.put("known: " + text, times));
         return situations;
     }
 

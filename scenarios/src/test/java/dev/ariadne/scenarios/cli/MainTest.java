@@ -2,13 +2,7 @@ package dev.ariadne.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.kvstore.cli.BackupCommand;
 import dev.ariadne.kvstore.cli.CommandLines;
-import dev.ariadne.kvstore.cli.NodeCommand;
-import dev.ariadne.kvstore.cli.RestoreCommand;
-import dev.ariadne.kvstore.cli.SnapshotCommand;
-import dev.ariadne.kvstore.cli.WalCommand;
-import dev.ariadne.scenarios.cli.check.CheckCommand;
 import dev.ariadne.scenarios.run.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,22 +23,6 @@ class MainTest {
     @Test
     void child_jvms_start_this_main_class() {
         assertThat(Launcher.MAIN_CLASS).isEqualTo(Main.class.getName());
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void the_former_command_classes_accept_the_same_options() {
-        Map<Object, Object> former = Map.of(
-                new dev.ariadne.scenarios.run.Main(), new Main(),
-                new dev.ariadne.scenarios.run.CheckCommand(), new CheckCommand(),
-                new dev.ariadne.scenarios.run.DemoCommand(), new DemoCommand(),
-                new dev.ariadne.scenarios.run.NodeCommand(), new NodeCommand(),
-                new dev.ariadne.scenarios.run.BackupCommand(), new BackupCommand(),
-                new dev.ariadne.scenarios.run.RestoreCommand(), new RestoreCommand(),
-                new dev.ariadne.scenarios.run.WalCommand(), new WalCommand(),
-                new dev.ariadne.scenarios.run.SnapshotCommand(), new SnapshotCommand());
-        former.forEach((old, current) -> assertThat(new CommandLine(old).getUsageMessage())
-                .isEqualTo(new CommandLine(current).getUsageMessage()));
     }
 
     @Test

@@ -118,20 +118,24 @@ class PowerLossTest {
     void synced_data_survives() {
         PowerLoss runs = runs("SyncedLog", Duration.ZERO);
         for (long seed = 1; seed <= 3; seed++) {
-            assertThat(runs.play(seed, new Trace())).as("seed %s", seed).isNull();
+            assertThat(runs.play(seed, null, new Trace()).violation())
+                    .as("seed %s", seed)
+                    .isNull();
         }
     }
 
     @Test
     void unsynced_data_is_lost() {
-        Violation lost = requireNonNull(runs("Log", Duration.ZERO).play(1, new Trace()));
+        Violation lost = requireNonNull(
+                runs("Log", Duration.ZERO).play(1, null, new Trace()).violation());
         assertThat(lost.check()).isEqualTo("Keeps");
         assertThat(lost.detail()).matches("Log lost \\d+ of \\d+ commits, the first \\d+ ms before the power failed");
     }
 
     @Test
     void permitted_loss_does_not_end_the_run_before_the_last_power_loss() {
-        Violation lost = requireNonNull(runs("Log", Duration.ofDays(1)).play(1, new Trace()));
+        Violation lost = requireNonNull(
+                runs("Log", Duration.ofDays(1)).play(1, null, new Trace()).violation());
         assertThat(lost.detail()).contains(" commits, which its documentation permits, the first ");
         assertThat(lost.at())
                 .isGreaterThan(Duration.ofSeconds(2L * PowerLoss.FAILURES).toNanos());
@@ -139,7 +143,8 @@ class PowerLossTest {
 
     @Test
     void store_that_fails_to_reopen_reports_the_reason() {
-        Violation closed = requireNonNull(runs("BrokenLog", Duration.ofDays(1)).play(1, new Trace()));
+        Violation closed = requireNonNull(
+                runs("BrokenLog", Duration.ofDays(1)).play(1, null, new Trace()).violation());
         assertThat(closed.check()).isEqualTo("Opens");
         assertThat(closed.detail())
                 .isEqualTo("BrokenLog does not open: java.lang.IllegalArgumentException in stores.BrokenLog.<init>, "

@@ -174,10 +174,6 @@ public final class IoFiles {
                 stamps -> new Stamps(stamps.createdMillis(), millis, stamps.accessedMillis(), stamps.permissions()));
     }
 
-    public boolean setReadOnly(String path) {
-        return setPermissions(path, 0222, false);
-    }
-
     /** Grants or revokes permissions. The access bits are 4 to read, 2 to write and 1 to execute. */
     public boolean setPermission(String path, int access, boolean enable, boolean ownerOnly) {
         return setPermissions(path, ownerOnly ? access << 6 : access << 6 | access << 3 | access, enable);

@@ -32,8 +32,8 @@ public final class BatchTally {
             hash = Mixer.fold(hash, sim.world().trace().hash());
             events += sim.world().steps();
             nanos += sim.world().now();
-            checks.add(sim.checks().reached());
-            buggify.add(sim.buggify().fired());
+            checks.add(sim.simulator.checks().reached());
+            buggify.add(sim.simulator.buggify().fired());
             faults.add(Maps.transformValues(sim.nemesis().effects(), Effect::felt));
         }
     }

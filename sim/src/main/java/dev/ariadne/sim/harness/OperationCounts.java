@@ -30,7 +30,7 @@ public record OperationCounts(long requests, long completed, long failed, Record
     }
 
     /** Returns the result of {@link Sim#operationCounts}. */
-    SortedMap<String, Long> all() {
+    public SortedMap<String, Long> all() {
         SortedMap<String, Long> counts = byName("operations");
         counts.put("recorded operations", recorded.invoked());
         counts.put("recorded successes", recorded.succeeded());

@@ -38,11 +38,11 @@ public final class UnfinishedWork {
         try {
             test.call();
         } finally {
-            if (sim.hasMachines()) {
+            if (sim.simulator.hasMachines()) {
                 warnAboutRealTime(sim);
             }
         }
-        if (sim.hasMachines()) {
+        if (sim.simulator.hasMachines()) {
             check(sim);
         }
     }

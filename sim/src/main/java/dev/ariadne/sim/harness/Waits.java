@@ -11,11 +11,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Waits in simulated time, and explains a wait that times out. */
 final class Waits {
-    /** The interval between attempts. Failing assertions are too expensive to run after every event. */
+    /** The interval between two checks of a polled condition. */
     private static final Duration POLL = Duration.ofMillis(10);
 
     private Waits() {}
@@ -35,29 +34,9 @@ final class Waits {
 
     static void await(Sim sim, String description, Duration timeout, BooleanSupplier condition) {
         if (!sim.simulator.runUntil(condition, timeout)) {
-            throw timedOut(sim, "Timed out after " + seconds(timeout) + " waiting until " + description + ".", null);
+            throw new AssertionError("Timed out after " + seconds(timeout) + " waiting until " + description + "."
+                    + states(sim.simulator.added) + sim.simulator.denials());
         }
-    }
-
-    static void eventually(Sim sim, Duration timeout, Runnable assertions) {
-        AssertionError[] last = new AssertionError[1];
-        boolean passed = poll(sim, timeout, () -> {
-            try {
-                assertions.run();
-                return true;
-            } catch (AssertionError e) {
-                last[0] = e;
-                return false;
-            }
-        });
-        if (!passed) {
-            String message = String.valueOf(last[0].getMessage()).strip();
-            throw timedOut(sim, "The assertion still failed after " + seconds(timeout) + ": " + message, last[0]);
-        }
-    }
-
-    private static AssertionError timedOut(Sim sim, String message, @Nullable AssertionError cause) {
-        return new AssertionError(message + states(sim.simulator.added) + sim.simulator.denials(), cause);
     }
 
     /** Returns a line about each machine, for the end of a message. */

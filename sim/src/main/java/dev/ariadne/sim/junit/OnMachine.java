@@ -30,15 +30,6 @@ public @interface OnMachine {
     /** The first seed. */
     long from() default 1;
 
-    /**
-     * Lists individual seeds, instead of {@link #seedCount} and {@link #from}. Unlike {@link SimTest#seeds}, this is not a count, so a single seed
-     * above 1 causes a warning.
-     *
-     * @deprecated Use {@link #seedCount} and {@link #from}. The same name means a count in {@link SimTest}.
-     */
-    @Deprecated
-    long[] seeds() default {1};
-
     /** Simulated seconds after which a run fails. */
     long simulatedSecondsMax() default 3_600;
 

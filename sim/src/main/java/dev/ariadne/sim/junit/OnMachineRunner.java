@@ -25,9 +25,7 @@ import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Warnings;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,7 +49,9 @@ final class OnMachineRunner {
         AnnotatedTestCount.begin(options, OptionCheck.TestKind.ON_MACHINE);
         OutputFolder folder = test.folder();
         settings = AnnotatedTest.nearest(test.node(), OnMachine.class).orElseThrow();
-        seeds = seedsOf(settings, folder.test());
+        seeds = LongStream.range(0, settings.seedCount())
+                .map(index -> settings.from() + index)
+                .toArray();
         if (seeds.length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
             throw new BadSettingException(
                     folder.test() + ": @OnMachine needs at least one seed, and its limits must be positive");
@@ -61,7 +61,7 @@ final class OnMachineRunner {
                 Duration.ofSeconds(Math.min(Math.max(settings.hangSeconds(), timeout), Integer.MAX_VALUE / 10)));
         Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
         Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
-        // The annotation lists the seeds, so the command omits the options that select a run.
+        // The annotation selects the seeds, so the command omits the options that select a run.
         ReplayLine whole = test.replayLine();
         List<String> omitted = Stream.of(SimOption.values())
                 .filter(option -> option.scope == SimOption.Scope.REPLAY)
@@ -72,26 +72,6 @@ final class OnMachineRunner {
                 whole.options());
         runs = new TestRuns(test, test.id(), false, OwnPackages.NONE, atMost);
         runner = new SeedRunner(runs::run, budget, hang, folder, replay);
-    }
-
-    @SuppressWarnings("deprecation") // a test may still list its seeds
-    private static long[] seedsOf(OnMachine settings, String test) {
-        long[] listed = settings.seeds();
-        if (Arrays.equals(listed, new long[] {1})) {
-            return LongStream.range(0, settings.seedCount())
-                    .map(index -> settings.from() + index)
-                    .toArray();
-        } else if (settings.seedCount() != 1 || settings.from() != 1) {
-            throw new BadSettingException(test
-                    + ": @OnMachine lists its seeds, so it cannot also have seedCount or from; remove one of them");
-        } else if (listed.length == 1 && listed[0] > 1) {
-            System.out.println(String.format(
-                    Locale.ROOT,
-                    "%s: warning: @OnMachine(seeds = %2$d) runs only seed %2$d. Write seedCount = %2$d for %2$d seeds, or from = %2$d for that seed.",
-                    test,
-                    listed[0]));
-        }
-        return listed;
     }
 
     /** Runs the seeds until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */

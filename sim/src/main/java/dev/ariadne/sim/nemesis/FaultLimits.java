@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
- * Limits the random faults that the built-in scenarios and the deprecated {@code Sim.faults} generate. Tests use {@link Faults} instead.
+ * Limits the random faults that the built-in scenarios and {@code Simulator.faults} generate. Tests use {@link Faults} instead.
  *
  * @param kinds the kinds that may occur
  * @param leavesOut whether each run omits about half of the kinds
@@ -120,7 +120,7 @@ public record FaultLimits(
 
     /**
      * Returns the default limits, which include most of the kinds that do not corrupt disks. Each kind occurs every 0.2 to 5 s on average,
-     * a fault lasts at most 2 s, and clocks drift by at most 1 %. On machines, {@code Sim.faults} adds
+     * a fault lasts at most 2 s, and clocks drift by at most 1 %. On machines, {@code Simulator.faults} adds
      * the kinds of {@link #onMachines}.
      */
     public static FaultLimits upTo(long untilNanos) {
@@ -182,11 +182,6 @@ public record FaultLimits(
     /** Returns a copy in which no fault lasts longer than the given time. */
     public FaultLimits lasting(Duration atMost) {
         return withBounds(intervalMinNanos, intervalMaxNanos, atMost.toNanos(), driftMaxPpm);
-    }
-
-    /** Returns a copy with the given maximum clock drift, in parts per million. */
-    public FaultLimits drifting(long ppmMax) {
-        return withBounds(intervalMinNanos, intervalMaxNanos, outageMaxNanos, ppmMax);
     }
 
     /** Returns a copy in which every run has all kinds, instead of about half of them. */

@@ -1,10 +1,7 @@
 package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.nemesis.FaultDescription;
-import dev.ariadne.sim.text.Lines;
-import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Event;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
@@ -85,15 +82,6 @@ public final class Sentences {
                 .replaceAll(match -> compact(Long.parseLong(match.group())));
     }
 
-    /**
-     * Formats a simulated time in milliseconds, without the unit.
-     *
-     * <p>An early release offered this method. Ariadne itself calls {@link Quantities#millis}.
-     */
-    public static String time(long nanos) {
-        return Quantities.millis(nanos);
-    }
-
     private static String compact(long nanos) {
         if (nanos < 1_000) {
             return nanos + "ns";
@@ -115,14 +103,5 @@ public final class Sentences {
         String fields = REDUNDANT.matcher(record.group(2)).replaceAll("");
         fields = IS_TRUE.matcher(fields).replaceAll("$1").replaceAll(", $", "");
         return (record.group(1) + " " + fields.replace(", ", " ")).strip();
-    }
-
-    /**
-     * Wraps text to the given width, between words if possible.
-     *
-     * <p>An early release offered this method. Ariadne itself calls {@link Lines#wrap(String, int)}.
-     */
-    public static List<String> wrap(String text, int width) {
-        return Lines.wrap(text, width);
     }
 }

@@ -322,7 +322,7 @@ final class SimulatedTests implements SeededTest {
             Throwable failure = target == null ? null : executions.of(target).failure;
             if (isPastFailedTarget && failure != null) {
                 isOver = true;
-                sim.checks().violated(FailureType.UNCAUGHT.label, failure.toString(), failure);
+                Simulator.of(sim).checks().violated(FailureType.UNCAUGHT.label, failure.toString(), failure);
                 return;
             }
             sim.always(

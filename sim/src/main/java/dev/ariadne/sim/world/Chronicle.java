@@ -35,8 +35,6 @@ public final class Chronicle {
     /** A timer that has fired. It becomes an event only if it has an effect. */
     private @Nullable Event ringing;
 
-    private int leftOut;
-
     private final List<Activity> activities = new ArrayList<>();
 
     /** The simulator's own listeners, which derive activities from events. */
@@ -106,8 +104,6 @@ public final class Chronicle {
     void add(Activity activity) {
         if (activities.size() < eventsMax) {
             activities.add(activity);
-        } else {
-            leftOut++;
         }
         if (activityListener != null) {
             activityListener.accept(activity);
@@ -148,11 +144,6 @@ public final class Chronicle {
         names.put(number, name);
     }
 
-    /** Returns the number of events and activities that exceeded the capacity. */
-    public int leftOut() {
-        return leftOut;
-    }
-
     /** Returns the number of the event that causes the current activity, or zero if no reported event does. */
     public int cause() {
         return change == null ? cause : change.number();
@@ -183,8 +174,6 @@ public final class Chronicle {
     private Event add(Event event) {
         if (events.size() < eventsMax) {
             events.add(event);
-        } else {
-            leftOut++;
         }
         for (Consumer<Event> watcher : watchers) {
             watcher.accept(event);

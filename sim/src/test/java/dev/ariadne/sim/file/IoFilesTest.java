@@ -122,7 +122,9 @@ class IoFilesTest {
             case 6 -> files.setLastModifiedTime(path, bytes.length * 1000L) + " " + (attributes != 0);
             case 7 -> files.canonicalize(path);
             case 8 -> sorted(files.list(path));
-            case 9 -> files.setReadOnly(path) + " " + files.checkAccess(path, 4) + files.checkAccess(path, 1);
+            case 9 ->
+                files.setPermission(path, 2, false, false) + " " + files.checkAccess(path, 4)
+                        + files.checkAccess(path, 1);
             case 10 -> files.setPermission(path, 1, bytes.length % 2 == 0, false) + " " + files.checkAccess(path, 1);
             case 11, 12 -> {
                 OpenFile in = files.input(path);

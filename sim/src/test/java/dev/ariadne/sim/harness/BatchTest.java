@@ -81,7 +81,7 @@ class BatchTest {
     void a_buggify_point_that_never_fired_is_listed() {
         BatchReport report = run(
                 sim -> {
-                    sim.buggify().stop(0);
+                    Simulator.of(sim).buggify().stop(0);
                     sim.start(1, host -> PlayTest.ticking(host, () -> host.buggify("late-ack")));
                     sim.runFor(Duration.ofSeconds(1));
                 },
@@ -95,9 +95,10 @@ class BatchTest {
         BatchReport report = run(
                 sim -> {
                     sim.start(1, host -> PlayTest.ticking(host, () -> {}));
-                    sim.faults(List.of(
-                            new TimedFault(5, new Fault.Crash(1, Crash.PROCESS_KILL, 5)),
-                            new TimedFault(1_000, new Fault.Restart(1))));
+                    Simulator.of(sim)
+                            .faults(List.of(
+                                    new TimedFault(5, new Fault.Crash(1, Crash.PROCESS_KILL, 5)),
+                                    new TimedFault(1_000, new Fault.Restart(1))));
                     sim.runFor(Duration.ofSeconds(1));
                 },
                 1,

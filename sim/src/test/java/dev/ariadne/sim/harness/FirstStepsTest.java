@@ -29,7 +29,7 @@ class FirstStepsTest {
                 run.runFor(Duration.ofSeconds(10));
             });
             assertThat(sim.violation()).as("seed %s", seed).isNull();
-            assertThat(sim.plan().faults())
+            assertThat(Simulator.of(sim).plan().faults())
                     .allSatisfy(fault -> assertThat(fault.at()).isBetween(5_000_000_000L, 10_000_000_000L));
         }
     }

@@ -63,7 +63,7 @@ class PlayTest {
                 .extracting(Violation::check, Violation::detail)
                 .containsExactly("early", "late");
         assertThat(played.world().now()).isBetween(15_000_000L, 30_000_000L);
-        assertThat(played.checks().where().getStackTrace())
+        assertThat(Simulator.of(played).checks().where().getStackTrace())
                 .anyMatch(f -> f.getClassName().contains("PlayTest"));
         assertThat(after).isEmpty();
     }
@@ -87,7 +87,7 @@ class PlayTest {
         }));
         assertThat(played.violation().check()).isEqualTo("Uncaught");
         assertThat(played.violation().detail()).isEqualTo("process 1: " + thrown);
-        assertThat(played.checks().where()).isSameAs(thrown);
+        assertThat(Simulator.of(played).checks().where()).isSameAs(thrown);
     }
 
     @Test
@@ -130,7 +130,7 @@ class PlayTest {
             throw thrown;
         });
         assertThat(played.violation()).isEqualTo(new Violation("AssertionError", 1_000_000_000, "expected more"));
-        assertThat(played.checks().where()).isSameAs(thrown);
+        assertThat(Simulator.of(played).checks().where()).isSameAs(thrown);
     }
 
     @Test
@@ -145,7 +145,7 @@ class PlayTest {
         });
         assertThat(after).containsExactly("came here");
         assertThat(played.violation()).extracting(Violation::detail).isEqualTo("it is empty");
-        assertThat(played.checks().passedOver()).containsExactly(Map.entry("a hole", 1L));
+        assertThat(Simulator.of(played).checks().passedOver()).containsExactly(Map.entry("a hole", 1L));
     }
 
     @Test
@@ -154,7 +154,7 @@ class PlayTest {
         Sim played = play(sim -> {
             sim.ignoreViolation("a hole");
             after.add("came here");
-            throw sim.fail("a hole");
+            throw Simulator.of(sim).fail("a hole");
         });
         assertThat(after).containsExactly("came here");
         assertThat(played.violation()).isNull();
@@ -163,7 +163,7 @@ class PlayTest {
     @Test
     void a_simulation_can_fail_by_itself() {
         assertThat(play(sim -> {
-                            throw sim.fail("no reason");
+                            throw Simulator.of(sim).fail("no reason");
                         })
                         .violation())
                 .isEqualTo(new Violation("fail", 0, "no reason"));
@@ -212,9 +212,9 @@ class PlayTest {
                     .containsOnly(SimProcess.State.UP);
         });
         assertThat(played.violation()).isNull();
-        assertThat(played.plan().knobs()).containsOnlyKeys("nodes");
-        assertThat(played.plan().faults()).isNotEmpty();
-        assertThat(played.plan().faults().toString()).doesNotContain("node=9");
+        assertThat(Simulator.of(played).plan().knobs()).containsOnlyKeys("nodes");
+        assertThat(Simulator.of(played).plan().faults()).isNotEmpty();
+        assertThat(Simulator.of(played).plan().faults().toString()).doesNotContain("node=9");
     }
 
     @Test
@@ -251,11 +251,11 @@ class PlayTest {
     void external_plan_is_reported_but_not_executed() {
         Plan plan = new Plan("other", 7, new TreeMap<>(), List.of(new TimedFault(5, new Fault.Restart(1))), List.of());
         Sim played = play(sim -> {
-            sim.planned(plan);
+            Simulator.of(sim).planned(plan);
             sim.runFor(Duration.ofSeconds(1));
         });
         assertThat(played.violation()).isNull();
-        assertThat(played.plan()).isEqualTo(plan);
+        assertThat(Simulator.of(played).plan()).isEqualTo(plan);
     }
 
     @Test
@@ -294,9 +294,9 @@ class PlayTest {
                 7,
                 SMALL,
                 new Trace(story::add));
-        assertThat(played.notes()).containsExactly("1,234.000 ms  here we are");
+        assertThat(Simulator.of(played).notes()).containsExactly("1,234.000 ms  here we are");
         assertThat(story).anyMatch(line -> line.contains("note") && line.endsWith("here we are"));
-        assertThat(played.attachments().get("history").get()).isEqualTo("to be continued");
+        assertThat(Simulator.of(played).attachments().get("history").get()).isEqualTo("to be continued");
     }
 
     /** Runs an action every ten milliseconds. */

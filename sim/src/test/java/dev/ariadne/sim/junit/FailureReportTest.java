@@ -206,9 +206,11 @@ class FailureReportTest {
         @SimTest(seeds = 1)
         void fails_elsewhere_with_fewer_crashes(Sim sim) {
             start(sim);
-            sim.faults(IntStream.rangeClosed(1, 5)
-                    .mapToObj(i -> new TimedFault(i * 100_000_000L, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000)))
-                    .toList());
+            Simulator.of(sim)
+                    .faults(IntStream.rangeClosed(1, 5)
+                            .mapToObj(i ->
+                                    new TimedFault(i * 100_000_000L, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000)))
+                            .toList());
             sim.runFor(Duration.ofSeconds(1));
             int starts = sim.supervisor().process(1).incarnations();
             assertThat(starts).as("too many starts").isLessThan(3);
@@ -222,9 +224,10 @@ class FailureReportTest {
                 host.after(200_000_000, finished::incrementAndGet);
                 return (from, message) -> {};
             });
-            sim.faults(List.of(
-                    new TimedFault(100_000_000, new Fault.Pause(1, 900_000_000)),
-                    new TimedFault(500_000_000, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000))));
+            Simulator.of(sim)
+                    .faults(List.of(
+                            new TimedFault(100_000_000, new Fault.Pause(1, 900_000_000)),
+                            new TimedFault(500_000_000, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000))));
             Simulator.of(sim).runUntil(() -> finished.get() > 0, Duration.ofSeconds(5));
             assertThat(sim.supervisor().process(1).incarnations()).isEqualTo(1);
         }

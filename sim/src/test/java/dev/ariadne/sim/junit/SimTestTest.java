@@ -358,7 +358,7 @@ class SimTestTest {
         @SimTest(seeds = 3, plans = "SimTestTest.plan")
         void has_a_plan(Sim sim) {
             tick(sim);
-            sim.faults(List.of());
+            Simulator.of(sim).faults(List.of());
             sim.runFor(Duration.ofSeconds(6));
             int lives = sim.supervisor().process(1).incarnations();
             sim.always("never down", lives == 1, () -> lives + " lives");

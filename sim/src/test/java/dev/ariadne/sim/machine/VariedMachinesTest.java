@@ -34,7 +34,7 @@ class VariedMachinesTest {
     private Simulation probe(String name, Object... arguments) {
         return sim -> {
             TestClasses classes = TestClasses.of(MachineProbes.class);
-            sim.atEnd(classes::close);
+            Simulator.of(sim).atEnd(classes::close);
             Class<?> type = classes.find(MachineProbes.class);
             Method method = Stream.of(type.getMethods())
                     .filter(each -> each.getName().equals(name))
@@ -64,7 +64,8 @@ class VariedMachinesTest {
         Sim run = Simulator.play(simulation, spec, Budget.USUAL, new Trace());
         assertThat(run.violation()).isNull();
         seen.clear();
-        assertThat(Plays.hash(Plays.replay(run.plan(), simulation))).isEqualTo(Plays.hash(run));
+        assertThat(Plays.hash(Plays.replay(Simulator.of(run).plan(), simulation)))
+                .isEqualTo(Plays.hash(run));
         return List.copyOf(seen);
     }
 

@@ -6,6 +6,7 @@ import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.process.Host;
@@ -40,7 +41,7 @@ class SliceTest {
             host.after(3 * MILLI, () -> host.send(3, new byte[1], "chat"));
             return (from, message) -> host.after(3 * MILLI, () -> host.send(3, message, "chat"));
         });
-        sim.faults(List.of(new TimedFault(55 * MILLI, new Fault.Crash(2, Crash.PROCESS_KILL, MILLI))));
+        Simulator.of(sim).faults(List.of(new TimedFault(55 * MILLI, new Fault.Crash(2, Crash.PROCESS_KILL, MILLI))));
         sim.runFor(Duration.ofMillis(200));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,8 @@ class BacktracesTest {
     /** The first machine installs the agent, which opens the JDK's private fields. */
     @BeforeAll
     static void installAgent() {
-        assertThat(Sim.play(sim -> sim.server("idle", BacktracesTest.class).start(), 1, Budget.USUAL, new Trace())
+        assertThat(Simulator.of(Sim.play(
+                                sim -> sim.server("idle", BacktracesTest.class).start(), 1, Budget.USUAL, new Trace()))
                         .hasMachines())
                 .isTrue();
     }

@@ -12,7 +12,6 @@ import dev.ariadne.kvstore.command.KvOperation.Watch;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.raft.storage.Restoration;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
@@ -81,10 +80,6 @@ final class ScanApi {
                     : "changes up to revision " + forgotten.oldest() + " are no longer retained";
             String remedy =
                     "read the current keys (GET /v1/kv?prefix=PREFIX) and watch after the revision of that response";
-            if (watch.after() >= Restoration.GAP) { // only such a revision can come from Backup.firstRevision()
-                remedy += "; if you use Backup.firstRevision(), replace it with the result of"
-                        + " Backup.restore(id, cluster, name, after, directory)";
-            }
             return ApiResponse.line(410, problem + ": " + remedy);
         } else if (outcome instanceof Outcome.Refused refused && refused.last() == KvReply.Reason.NOT_LEADER) {
             return ApiResponse.unavailable(

@@ -25,6 +25,7 @@ import dev.ariadne.sim.engine.shrink.PlanShrinker;
 import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.engine.shrink.Variants;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.option.SimOption;
@@ -191,7 +192,8 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         TracedRun traced = run(runner, chosen.seed(), isSeed ? null : chosen, out);
         RunResult run = checked(traced.result());
         if (history != null) {
-            Map<String, Supplier<String>> attached = run.asEnded().sim().attachments();
+            Map<String, Supplier<String>> attached =
+                    Simulator.of(run.asEnded().sim()).attachments();
             Files.writeString(
                     history,
                     Objects.requireNonNull(attached.get(ScenarioRunner.HISTORY)).get());

@@ -15,11 +15,6 @@ import java.util.Map;
  * has a name, a tab and a value.
  */
 final class Figures {
-    /** Maps the names under which earlier versions saved results to the current names. */
-    private static final Map<String, String> RENAMED = Map.of(
-            "switches of threads a CPU-second", "thread switches/CPU-s",
-            "seeds/CPU-h, a minute of these from the start", "seeds/CPU-h, start-up and one busy minute");
-
     private final Map<String, Double> all = new LinkedHashMap<>();
 
     void add(String name, double figure) {
@@ -44,7 +39,7 @@ final class Figures {
             int tab = line.indexOf('\t');
             String name = line.substring(0, Math.max(0, tab));
             try {
-                kept.put(RENAMED.getOrDefault(name, name), Double.valueOf(line.substring(tab + 1)));
+                kept.put(name, Double.valueOf(line.substring(tab + 1)));
             } catch (NumberFormatException e) {
                 throw new IOException(file + " contains a line that is not a benchmark result: " + line, e);
             }

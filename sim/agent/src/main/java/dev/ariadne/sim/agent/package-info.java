@@ -11,8 +11,6 @@
  * <p>To add a hook, write a static method in {@code hook}, and add a rule for each signature that the JDK method has in the supported
  * releases. If a missing hook would let a program escape, list the signatures in {@code JdkRequirements}. Test the behaviour on a machine
  * and on the real JDK, and run {@code .ci/checks/conformance}.
- *
- * <p>The deprecated classes keep the names working that an early release offered.
  */
 @Internal
 @NullMarked

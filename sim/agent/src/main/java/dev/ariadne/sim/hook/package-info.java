@@ -3,8 +3,6 @@
  * delegates to the {@link dev.ariadne.sim.hook.Guest} that the simulator implements. On other threads, it calls the JDK.
  *
  * <p>The subpackages group the hooks by subject. Hooks run inside the JDK's most basic code, so they must not use lambdas, dynamic string concatenation or classes that are loaded late.
- *
- * <p>The deprecated classes keep the names working that an early release offered.
  */
 @Internal
 @NullMarked

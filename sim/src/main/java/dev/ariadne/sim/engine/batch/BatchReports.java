@@ -12,6 +12,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.engine.shrink.Shrunk;
 import dev.ariadne.sim.engine.shrink.Variants;
+import dev.ariadne.sim.harness.Simulator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class BatchReports {
     }
 
     private boolean suitsFirstReport(RunResult run) {
-        return run instanceof Failed failed && failed.sim().hasMachines() && !options.isCommandLine();
+        return run instanceof Failed failed && Simulator.of(failed.sim()).hasMachines() && !options.isCommandLine();
     }
 
     /** Returns the task that writes a run's first report if {@link #add} has selected the run by then, or null if the run needs no report. */

@@ -61,7 +61,7 @@ final class Coverage {
     }
 
     void add(Sim sim, boolean generatesFaults) {
-        Map<String, Long> generated = generatesFaults ? sim.faultCounts() : Map.of();
+        Map<String, Long> generated = generatesFaults ? Simulator.of(sim).faultCounts() : Map.of();
         generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         hasRequestedKinds |= !generated.isEmpty();
         if (generated.isEmpty()) { // the test may have listed its faults itself
@@ -72,9 +72,9 @@ final class Coverage {
                 .scriptedLines()
                 .forEach((line, isReached) -> scriptedLines.merge(line, isReached, Boolean::logicalOr));
         hasAbandonedOperation |= Simulator.of(sim).alarms().hasAbandonedOperation();
-        requiresFaults |= sim.requiresFaults();
-        if (sim.hasMachines()) {
-            fileSystems.add(sim.diskModel().label());
+        requiresFaults |= Simulator.of(sim).requiresFaults();
+        if (Simulator.of(sim).hasMachines()) {
+            fileSystems.add(Simulator.of(sim).diskModel().label());
         }
     }
 

@@ -30,6 +30,7 @@ import dev.ariadne.sim.engine.shrink.Shrunk;
 import dev.ariadne.sim.engine.shrink.Variants;
 import dev.ariadne.sim.engine.shrink.VariationShrinker;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Plan;
@@ -288,7 +289,7 @@ public final class Diagnoser {
                     .withRemark(Section.remark("If the run only needs more time, raise -Dsim.hangSeconds,"
                             + " or hangSeconds in the test's annotation."));
         }
-        int percent = whole.sim().hasMachines() ? FAULTS_PERCENT : WITHOUT_MACHINES_PERCENT;
+        int percent = Simulator.of(whole.sim()).hasMachines() ? FAULTS_PERCENT : WITHOUT_MACHINES_PERCENT;
         Ended start = replayed == null ? RacePlans.withOwnLearning(forShrinking(variants, percent), whole) : whole;
         Shrunk shrunk = FaultShrinking.shrink(forShrinking(variants, percent), start, threads);
         shrunk = deadline.hasPassed() ? shrunk : FaultShrinking.resolveSteps(runner, shrunk);

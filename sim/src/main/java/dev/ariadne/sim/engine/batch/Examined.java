@@ -16,6 +16,7 @@ import dev.ariadne.sim.engine.shrink.RaceReversal;
 import dev.ariadne.sim.engine.shrink.Shrunk;
 import dev.ariadne.sim.engine.shrink.Variants;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.story.Explanation;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +38,7 @@ record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Inv
         SeedFailure failure = run.failure();
         if (failure == null
                 || !(run instanceof Failed failed)
-                || !failed.sim().hasMachines()
+                || !Simulator.of(failed.sim()).hasMachines()
                 || isOfOracle(failure)
                 || FailureKind.isMisuse(failure)) {
             return new Examined(shrunk, replay, traced, Optional.empty());

@@ -111,7 +111,8 @@ record PlanSections(
                 lines.add("It has " + Quantities.count(failed.stalls(), "stall")
                         + ". A stall is a fault that holds one thread until a timer has fired.");
             }
-            int earlier = RunSpec.replaying(sim.plan()).randomRounds().orElse(0);
+            int earlier =
+                    RunSpec.replaying(Simulator.of(sim).plan()).randomRounds().orElse(0);
             if (earlier > 0) {
                 lines.add("The report shows the thread switches of round " + (earlier + 1)
                         + ". The seed generates those of the earlier rounds.");

@@ -238,7 +238,7 @@ public final class TestParts {
         }
         long stalls = ended.stalls();
         System.out.println(folder.test() + ": seed " + seed + " passed ("
-                + Quantities.count(sim.plan().faults().size(), "fault") + ", "
+                + Quantities.count(Simulator.of(sim).plan().faults().size(), "fault") + ", "
                 + (stalls == 0 ? "" : Quantities.count(stalls, "stall") + ", ")
                 + Quantities.count(sim.world().steps(), "event") + ")");
         Stream.concat(

@@ -69,10 +69,10 @@ final class ToleratedList {
     }
 
     void add(RunId run, Sim sim) {
-        hasMachines |= sim.hasMachines();
+        hasMachines |= Simulator.of(sim).hasMachines();
         for (Tolerated error : Simulator.of(sim).tolerated()) {
             if (OF_ALL_RUNS.contains(error.kind())) {
-                if (sim.requiresFaults() || error.kind() != Kind.MAPPED_FILE) {
+                if (Simulator.of(sim).requiresFaults() || error.kind() != Kind.MAPPED_FILE) {
                     errors.putIfAbsent(error.key(), new Entry(error.kind(), error.description(), null, 0));
                 }
             } else if (errors.size() < ERRORS_MAX || error.kind() != Kind.ERROR_LOG) {

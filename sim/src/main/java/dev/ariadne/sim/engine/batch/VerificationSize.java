@@ -41,7 +41,7 @@ record VerificationSize(long runs) {
     /** @param replay a run of the plan that has passed, and therefore has its whole length */
     static VerificationSize of(Sim replay) {
         long cost = Simulator.of(replay).work();
-        return !replay.hasMachines() || cost < CHEAP_RUN ? FULL : new VerificationSize(WORK / cost);
+        return !Simulator.of(replay).hasMachines() || cost < CHEAP_RUN ? FULL : new VerificationSize(WORK / cost);
     }
 
     /** Returns how many of a part's runs take place. */

@@ -13,6 +13,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Lines;
@@ -127,8 +128,8 @@ public final class FailureReport {
 
         TracedRun.settings(sim).ifPresent(text -> with("Setup", text));
         remarks.addAll(Warnings.ofRun(sim.warnings()));
-        sim.notes().stream()
-                .skip(Math.max(0, sim.notes().size() - NOTES_SHOWN))
+        Simulator.of(sim).notes().stream()
+                .skip(Math.max(0, Simulator.of(sim).notes().size() - NOTES_SHOWN))
                 .forEach(note -> remarks.add("note: " + Abbreviation.middle(note, WIDTH)));
         return this;
     }

@@ -8,6 +8,7 @@ import dev.ariadne.sim.harness.DivergenceFinder;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Line;
 import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
@@ -42,7 +43,7 @@ public final class Nondeterminism {
 
     public Nondeterminism(Runner runner, RunResult run) {
         repeat = trace -> runner.runTraced(run.seed(), run.given(), trace);
-        hasMachines = run.asEnded().sim().hasMachines();
+        hasMachines = Simulator.of(run.asEnded().sim()).hasMachines();
     }
 
     /** Fails the test if two runs of a seed differ. Both must have checkpoints. */

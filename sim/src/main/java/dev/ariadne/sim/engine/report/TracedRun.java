@@ -73,7 +73,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
                 chronicle);
         if (result instanceof Ended ended) {
             page.withWarnings(ended.sim().warnings());
-            page.withHistory(ended.sim()
+            page.withHistory(Simulator.of(ended.sim())
                     .attachments()
                     .getOrDefault(HISTORY_PAGE, () -> "")
                     .get());
@@ -116,7 +116,9 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         Map<String, String> saved = new LinkedHashMap<>();
         if (result instanceof Ended ended) {
             folder.write(stem + ".plan", PlanText.write(runner.plans().toSave(result)));
-            ended.sim().attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
+            Simulator.of(ended.sim())
+                    .attachments()
+                    .forEach((name, text) -> folder.write(stem + "." + name, text.get()));
             folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));
         }
@@ -145,10 +147,10 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
     /** Describes the values that the run picked, and its file system. */
     static Optional<String> settings(Sim sim) {
         List<String> all = new ArrayList<>();
-        if (sim.hasMachines()) {
-            all.add("file system " + sim.diskModel().label());
+        if (Simulator.of(sim).hasMachines()) {
+            all.add("file system " + Simulator.of(sim).diskModel().label());
         }
-        sim.plan().knobs().forEach((name, value) -> {
+        Simulator.of(sim).plan().knobs().forEach((name, value) -> {
             if (Knob.isReported(name)) {
                 all.add(name + "=" + value);
             }

@@ -73,7 +73,7 @@ public sealed interface RunResult {
 
         /** Returns the approximate cost of each event of this run, relative to an event of a {@code Host} program. */
         default int eventCost() {
-            return sim().hasMachines() ? MACHINE_EVENT_COST : 1;
+            return Simulator.of(sim()).hasMachines() ? MACHINE_EVENT_COST : 1;
         }
     }
 
@@ -108,7 +108,7 @@ public sealed interface RunResult {
     /** Returns the violation of a run, even if it is a failed assumption. */
     static @Nullable SeedFailure failureOf(Sim sim) {
         Violation violation = sim.violation();
-        Throwable where = sim.checks().where();
+        Throwable where = Simulator.of(sim).checks().where();
         return violation == null || where == null
                 ? null
                 : new SeedFailure(sim.seed(), sim.world().trace().hashText(), violation, where);
@@ -118,7 +118,9 @@ public sealed interface RunResult {
     static Hung hung(RunSpec spec, Duration limit, Throwable stack, @Nullable RunResult late) {
         long seed = spec.seed();
         Sim ended = late instanceof Ended run ? run.sim() : null;
-        Throwable where = ended != null && ended.checks().where() instanceof SpinningError spinning ? spinning : stack;
+        Throwable where = ended != null && Simulator.of(ended).checks().where() instanceof SpinningError spinning
+                ? spinning
+                : stack;
         String detail = "still running after " + limit.toSeconds() + " s of real time"
                 + (where instanceof SpinningError ? ": " + where.getMessage() : "")
                 + (ended == null ? "" : Simulator.of(ended).denials());
@@ -163,7 +165,7 @@ public sealed interface RunResult {
 
     /** Returns the plan that replays the run, which must not have hung. */
     default Plan plan() {
-        return asEnded().sim().plan();
+        return Simulator.of(asEnded().sim()).plan();
     }
 
     /** Returns the faults that were planned up to the violation of a failed run, without its thread switches. */

@@ -40,22 +40,22 @@ public final class SavedPlans {
         }
         Sim sim = ended.sim();
         TreeMap<String, String> knobs =
-                new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
+                new TreeMap<>(withoutSavedKnobs(Simulator.of(sim).plan()).knobs());
         int methods = 0;
         for (String method : Simulator.of(sim).schedule().lines().methodsToSave()) {
             knobs.put(Knob.SAVED_LINES.named(String.format(Locale.ROOT, "%05d", ++methods)), method);
         }
-        List<String> unused = sim.plan().faults().stream()
+        List<String> unused = Simulator.of(sim).plan().faults().stream()
                 .filter(line -> !hasHappened(line, sim))
                 .map(SavedPlans::hash)
                 .toList();
-        if (!sim.plan().faults().isEmpty()) {
+        if (!Simulator.of(sim).plan().faults().isEmpty()) {
             knobs.put(Knob.SAVED_UNUSED.label, unused.isEmpty() ? "none" : String.join(",", unused));
         }
         if (run instanceof Failed failed) {
             knobs.put(FindingId.KNOB, FindingId.of(failed.failure()).toString());
         }
-        return sim.plan().withKnobs(knobs);
+        return Simulator.of(sim).plan().withKnobs(knobs);
     }
 
     /**
@@ -134,7 +134,7 @@ public final class SavedPlans {
     private static boolean isCertainlyExpected(TimedFault line, Sim replay) {
         return Switches.isSwitch(line)
                 || line.fault() instanceof Fault.AtSite
-                || !replay.plan().faults().contains(line);
+                || !Simulator.of(replay).plan().faults().contains(line);
     }
 
     /** Returns the plan itself, unless it comes from a run that hung. The replay then supplies the settings and the times that such a plan lacks. */
@@ -143,12 +143,15 @@ public final class SavedPlans {
         List<FaultHistory.Window> windows = replay.nemesis().history().windows();
         if (spec.branch() instanceof Branch.Swept swept && swept.script().window() < windows.size()) {
             FaultHistory.Window window = windows.get(swept.script().window());
-            return replay.plan()
+            return Simulator.of(replay)
+                    .plan()
                     .withFaults(swept.script().lines().stream()
                             .map(line -> line.in(window))
                             .toList());
         }
-        return spec.branch() instanceof Branch.Fresh && plan.faults().isEmpty() ? replay.plan() : plan;
+        return spec.branch() instanceof Branch.Fresh && plan.faults().isEmpty()
+                ? Simulator.of(replay).plan()
+                : plan;
     }
 
     public static boolean hasHappened(TimedFault line, Sim run) {
@@ -158,7 +161,8 @@ public final class SavedPlans {
         }
         // A deployment begins when the servers are ready, and the run's plan gets its line only then.
         return FaultWindow.isDeploymentLine(line)
-                ? run.plan().faults().stream().anyMatch(begun -> begun.fault().equals(line.fault()))
+                ? Simulator.of(run).plan().faults().stream()
+                        .anyMatch(begun -> begun.fault().equals(line.fault()))
                 : run.nemesis().hasHappened(line);
     }
 

@@ -59,7 +59,7 @@ public final class SeedRunner extends Runner {
         Sim sim = Simulator.play(early == null ? watched : early.watching(watched), spec, budget, trace, references);
         Simulator ended = Simulator.of(sim);
         boolean isOrdinary = spec.isOrdinary() && !ended.costs().hasLightLoad() && !ended.racesRequests();
-        return RunResult.of(sim, isOrdinary ? null : sim.plan());
+        return RunResult.of(sim, isOrdinary ? null : Simulator.of(sim).plan());
     }
 
     private void runTest(Sim sim, RunSpec spec) throws Exception {

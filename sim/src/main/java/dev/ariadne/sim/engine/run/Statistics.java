@@ -2,6 +2,7 @@ package dev.ariadne.sim.engine.run;
 
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -39,9 +40,9 @@ public final class Statistics {
         Statistics counts = new Statistics();
         counts.add(COUNT + "events", sim.world().steps());
         counts.add(COUNT + "simulated millis", sim.world().now() / 1_000_000);
-        sim.operationCounts().forEach((name, count) -> counts.add(COUNT + name, count));
-        sim.checks().reached().forEach((name, times) -> counts.addSituation(name, times));
-        sim.buggify().fired().forEach((point, times) -> counts.addSituation("buggify " + point, times));
+        Simulator.of(sim).operationCounts().all().forEach((name, count) -> counts.add(COUNT + name, count));
+        Simulator.of(sim).checks().reached().forEach((name, times) -> counts.addSituation(name, times));
+        Simulator.of(sim).buggify().fired().forEach((point, times) -> counts.addSituation("buggify " + point, times));
         return counts;
     }
 

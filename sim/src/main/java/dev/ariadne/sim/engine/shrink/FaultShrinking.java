@@ -3,6 +3,7 @@ package dev.ariadne.sim.engine.shrink;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 
@@ -15,7 +16,7 @@ public final class FaultShrinking {
         Ended start = VariationShrinker.shrink(variants.share(30), whole);
         Shrunk shrunk = PlanShrinker.shrink(variants, start, threads);
         // The further shrinkers often remove nothing, so they must leave most of the budget to the later stages.
-        if (runner.plans().allowExperiments() && whole.sim().hasMachines()) {
+        if (runner.plans().allowExperiments() && Simulator.of(whole.sim()).hasMachines()) {
             shrunk = AnchoredShrinker.improve(variants.share(40), start, shrunk);
         }
         if (runner.plans().allowExperiments() && whole.given() == null) {

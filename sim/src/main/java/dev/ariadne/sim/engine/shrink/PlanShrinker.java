@@ -7,6 +7,7 @@ import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.ParallelTrials;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.FaultWindow;
@@ -63,7 +64,7 @@ public final class PlanShrinker implements Plans.Reduction {
         Plan early = lastFaults(whole.upTo(failedAt));
         Plan left = runner.plans().shrink(whole, early, this);
         if (runner.plans().allowExperiments()) {
-            if (!failed.sim().hasMachines()) {
+            if (!Simulator.of(failed.sim()).hasMachines()) {
                 tryAlone(left);
             }
             if (failed.equals(smallest) && early.faults().size() > 1) {

@@ -38,7 +38,8 @@ public final class ScheduleShrinker {
         if (schedule.switches().isEmpty() && !isFlaky) {
             return Optional.empty();
         }
-        Ended undisturbed = variants.failingLike(failed, Switches.withOnly(sim.plan(), List.of()));
+        Ended undisturbed =
+                variants.failingLike(failed, Switches.withOnly(Simulator.of(sim).plan(), List.of()));
         if (undisturbed != null) {
             return isFlaky
                     ? LateThread.find(variants, undisturbed).map(run -> new Shrunk(run, true, Map.of()))
@@ -46,7 +47,7 @@ public final class ScheduleShrinker {
         }
         List<Plan> expansions = schedule.dense()
                 .map(dense -> DecisiveRound.expansions(variants, failed, dense.round()))
-                .orElseGet(() -> Switches.expansions(sim.plan(), schedule.switches()));
+                .orElseGet(() -> Switches.expansions(Simulator.of(sim).plan(), schedule.switches()));
         for (Plan plan : expansions) {
             Ended planned = variants.failingLike(failed, plan);
             if (planned != null) {
@@ -66,7 +67,7 @@ public final class ScheduleShrinker {
      * necessary even though they are irrelevant. That is not so for a fault that waits for a step.
      */
     private static boolean mayBeRace(Sim sim, boolean isExplained) {
-        List<TimedFault> faults = sim.plan().faults();
+        List<TimedFault> faults = Simulator.of(sim).plan().faults();
         boolean areAtSteps =
                 !faults.isEmpty() && faults.stream().allMatch(line -> FaultVariants.waitsForStep(line.fault()));
         return Simulator.of(sim).schedule().scheduling() == Scheduling.RANDOM && (areAtSteps || !isExplained);

@@ -45,7 +45,7 @@ public final class FaultedRun {
         machine = host.machine();
         permitFaults(host);
         Simulator.of(sim).schedule().steps().onFault(() -> faultStack = List.of(Stacks.of(Thread.currentThread())));
-        sim.atEnd(() -> finalStack = TestProcess.stackOfMainThread(machine));
+        Simulator.of(sim).atEnd(() -> finalStack = TestProcess.stackOfMainThread(machine));
     }
 
     /** Lets a plan or the sweep inject faults. Plans contain the names of the faults. */

@@ -72,7 +72,7 @@ class BatchReportsTest {
                 List<TimedFault> lines = spec.given().faults();
                 Simulation test = sim -> {
                     Simulator.of(sim).machine("shop");
-                    sim.faults(lines);
+                    Simulator.of(sim).faults(lines);
                     for (int pass = 1; pass <= 101; pass++) {
                         sim.runFor(Duration.ofNanos(MILLI + 1));
                         Simulator.of(sim)

@@ -14,6 +14,7 @@ import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import java.time.Duration;
@@ -49,7 +50,7 @@ class DiagnosisTest {
     private static void failAfterTwoCrashes(Sim sim) {
         sim.server("shop", Ticker.class);
         Fault crash = new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000);
-        sim.faults(List.of(new TimedFault(10_000_000, crash), new TimedFault(20_000_000, crash)));
+        Simulator.of(sim).faults(List.of(new TimedFault(10_000_000, crash), new TimedFault(20_000_000, crash)));
         sim.runFor(Duration.ofMillis(30));
         sim.always("few starts", sim.supervisor().process(1).incarnations() < 3, () -> "three starts");
     }

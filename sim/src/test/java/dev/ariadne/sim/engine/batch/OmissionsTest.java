@@ -52,7 +52,8 @@ class OmissionsTest {
             protected RunResult.Ended play(RunSpec spec, Trace trace) {
                 Sim sim = Simulator.play(test, spec, Budget.USUAL, trace);
                 isUp.compareAndSet(false, isLast.test(spec));
-                return RunResult.of(sim, spec.isOrdinary() ? null : sim.plan());
+                return RunResult.of(
+                        sim, spec.isOrdinary() ? null : Simulator.of(sim).plan());
             }
 
             @Override

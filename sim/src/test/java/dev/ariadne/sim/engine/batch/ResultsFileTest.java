@@ -18,6 +18,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Faults;
@@ -62,9 +63,10 @@ class ResultsFileTest {
     /** Seed 2 fails without faults. Seeds 3 and 4 fail in another way, because of one of their two faults. */
     private static void failInTwoWays(Sim sim) {
         sim.start(2, host -> (from, message) -> {});
-        sim.faults(List.of(
-                new TimedFault(2_000_000, new Fault.Pause(2, 1_000_000)),
-                new TimedFault(10_000_000, new Fault.Crash(2, Crash.PROCESS_KILL, 1_000_000))));
+        Simulator.of(sim)
+                .faults(List.of(
+                        new TimedFault(2_000_000, new Fault.Pause(2, 1_000_000)),
+                        new TimedFault(10_000_000, new Fault.Crash(2, Crash.PROCESS_KILL, 1_000_000))));
         tick(sim);
         sim.always("not two", sim.seed() != 2, () -> "two\nReplay: not the command");
         sim.always("one start", sim.seed() < 3 || sim.supervisor().process(2).incarnations() == 1, () -> "restarted");

@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
@@ -37,7 +38,7 @@ class EarlyReferenceTest {
                 begun.countDown();
                 begun.await();
                 TestClasses classes = TestClasses.of(EmptyLoad.class);
-                sim.atEnd(classes::close);
+                Simulator.of(sim).atEnd(classes::close);
                 ((Simulation) classes.find(EmptyLoad.class).getConstructor().newInstance()).run(sim);
                 events.add("end " + sim.seed());
             }

@@ -43,7 +43,7 @@ class BranchTest {
         }
 
         List<TimedFault> faults(boolean isEarly) {
-            return sim.plan().faults().stream()
+            return Simulator.of(sim).plan().faults().stream()
                     .filter(fault -> fault.at() < MIDDLE == isEarly)
                     .toList();
         }
@@ -94,15 +94,18 @@ class BranchTest {
     void branch_keeps_the_prefix_and_changes_the_later_faults(boolean hasWindow) {
         for (long seed = 1; seed <= 10; seed++) {
             Run parent = run(hasWindow, RunSpec.ofSeed(seed));
-            Run child = run(hasWindow, RunSpec.continuing(parent.sim().plan(), new Reseed(MIDDLE, 1)));
-            Run sibling = run(hasWindow, RunSpec.continuing(parent.sim().plan(), new Reseed(MIDDLE, 2)));
+            Run child =
+                    run(hasWindow, RunSpec.continuing(Simulator.of(parent.sim()).plan(), new Reseed(MIDDLE, 1)));
+            Run sibling =
+                    run(hasWindow, RunSpec.continuing(Simulator.of(parent.sim()).plan(), new Reseed(MIDDLE, 2)));
             assertThat(child.prefixHash()).isEqualTo(parent.prefixHash());
             assertThat(child.faults(true)).isNotEmpty().isEqualTo(parent.faults(true));
             assertThat(child.faults(false))
                     .isNotEmpty()
                     .doesNotContainAnyElementsOf(parent.faults(false))
                     .doesNotContainAnyElementsOf(sibling.faults(false));
-            assertThat(child.sim().plan().knobs()).isEqualTo(parent.sim().plan().knobs());
+            assertThat(Simulator.of(child.sim()).plan().knobs())
+                    .isEqualTo(Simulator.of(parent.sim()).plan().knobs());
         }
     }
 
@@ -112,9 +115,9 @@ class BranchTest {
         for (long seed = 1; seed <= 10; seed++) {
             Run run = run(hasWindow, RunSpec.ofSeed(seed));
             for (long at : new long[] {MIDDLE / 2, MIDDLE}) {
-                run = run(hasWindow, RunSpec.continuing(run.sim().plan(), new Reseed(at, -seed)));
+                run = run(hasWindow, RunSpec.continuing(Simulator.of(run.sim()).plan(), new Reseed(at, -seed)));
             }
-            String text = PlanText.write(run.sim().plan());
+            String text = PlanText.write(Simulator.of(run.sim()).plan());
             assertThat(text).contains("\nreseed at=2000000000 salt=" + -seed + "\n");
             assertThat(run(hasWindow, RunSpec.replaying(PlanText.read(text))).hash())
                     .isEqualTo(run.hash());

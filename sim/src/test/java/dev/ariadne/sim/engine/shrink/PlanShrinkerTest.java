@@ -67,7 +67,7 @@ class PlanShrinkerTest {
         protected Ended play(RunSpec spec, Trace trace) {
             Simulation test = sim -> {
                 runs.incrementAndGet();
-                sim.planned(spec.given());
+                Simulator.of(sim).planned(spec.given());
                 sim.runFor(Duration.ofNanos(10));
                 String failed = check.apply(spec.given());
                 failures.addAndGet(failed.isEmpty() ? 0 : 1);
@@ -208,7 +208,7 @@ class PlanShrinkerTest {
                         Simulation test = sim -> {
                             runs.incrementAndGet();
                             sim.start(1, host -> (from, message) -> {});
-                            sim.faults(spec.given().faults());
+                            Simulator.of(sim).faults(spec.given().faults());
                             for (int pass = 1; pass <= 101; pass++) {
                                 sim.runFor(Duration.ofMillis(1));
                                 Simulator.of(sim)

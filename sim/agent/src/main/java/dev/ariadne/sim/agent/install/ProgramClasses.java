@@ -1,6 +1,5 @@
 package dev.ariadne.sim.agent.install;
 
-import com.google.common.base.Throwables;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.bytecode.UnreadableAttributes;
 import dev.ariadne.sim.agent.probe.Probes;
@@ -10,10 +9,6 @@ import dev.ariadne.sim.agent.rewrite.ProgramClass;
 import dev.ariadne.sim.agent.rewrite.RewrittenClass;
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.hook.classes.Names;
-import dev.ariadne.sim.hook.classes.StaticFields;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -177,45 +172,5 @@ public class ProgramClasses {
     /** Whether no class rewritten so far has {@linkplain RewrittenClass#retainingBootstraps constants that prevent reuse}. */
     public boolean areReusable() {
         return !retainsConstants;
-    }
-
-    /**
-     * Initializes a class if necessary.
-     *
-     * @deprecated use {@link StaticFields#initialize}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void initialize(Class<?> type) {
-        new StaticFields(type).initialize();
-    }
-
-    /**
-     * Returns a handle for {@link #call} that clears the static fields of a class.
-     *
-     * @deprecated use {@link StaticFields#clear}
-     */
-    @Deprecated
-    public static MethodHandle resetter(Class<?> type) {
-        try {
-            return MethodHandles.lookup().bind(new StaticFields(type), "clear", MethodType.methodType(void.class));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /**
-     * Calls a handle from {@link #resetter}.
-     *
-     * @deprecated use {@link StaticFields#clear}
-     */
-    @Deprecated
-    public static void call(MethodHandle method) {
-        try {
-            method.invokeExact();
-        } catch (Throwable e) {
-            Throwables.throwIfUnchecked(e);
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -111,13 +111,6 @@ public class Names {
         return false;
     }
 
-    /** @deprecated use {@link #mayBeUnstable} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static boolean isHidden(Class<?> type) {
-        return type.isHidden() && Guest.isHere();
-    }
-
     public static String getName(Class<?> type) {
         Object known = Guest.UNSAFE.getReference(type, NAME);
         Guest guest = Guest.required();

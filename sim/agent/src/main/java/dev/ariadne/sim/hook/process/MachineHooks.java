@@ -6,8 +6,6 @@ import dev.ariadne.sim.hook.classes.ProgramLoader;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -181,28 +179,6 @@ public class MachineHooks {
 
     private static ProgramLoader reuser(Class<?> type) {
         return Objects.requireNonNull(ProgramLoaders.reuser(type.getClassLoader()));
-    }
-
-    private static void initialize(Class<?> type) {
-        ProgramLoader loader = ProgramLoaders.reuser(type.getClassLoader());
-        if (loader != null) {
-            loader.initialize(type);
-        }
-    }
-
-    /** @deprecated {@code InitHooks} intercepts {@code Class.forName} itself */
-    @Deprecated
-    public static Class<?> found(Class<?> type) {
-        initialize(type);
-        return type;
-    }
-
-    /** @deprecated {@code InitHooks} intercepts reflective access itself */
-    @Deprecated
-    public static void reads(Field field, Object object) {
-        if (Modifier.isStatic(field.getModifiers())) {
-            initialize(field.getDeclaringClass());
-        }
     }
 
     /** Called at the start of each handler that could catch {@link Gone}. */

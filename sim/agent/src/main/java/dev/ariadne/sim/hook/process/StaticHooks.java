@@ -1,8 +1,6 @@
 package dev.ariadne.sim.hook.process;
 
 import dev.ariadne.sim.hook.Guest;
-import java.net.HttpURLConnection;
-import java.security.Security;
 import java.util.Locale;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
@@ -109,34 +107,5 @@ public class StaticHooks {
         }
         put(value, slot);
         return real;
-    }
-
-    /** @deprecated call {@link HttpURLConnection#getFollowRedirects}, which is per-process */
-    @Deprecated
-    public static boolean followRedirects(boolean real) {
-        return Guest.isHere() ? HttpURLConnection.getFollowRedirects() : real;
-    }
-
-    /** @deprecated call {@link HttpURLConnection#setFollowRedirects}, which is per-process */
-    @Deprecated
-    public static void setFollowRedirects(boolean follows) {
-        if (Guest.isHere()) {
-            HttpURLConnection.setFollowRedirects(follows);
-        }
-    }
-
-    /** @deprecated call {@link Security#getProperty}, which is per-process */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static @Nullable String getProperty(String name) {
-        return Security.getProperty(name);
-    }
-
-    /** @deprecated call {@link Security#setProperty}, which is per-process */
-    @Deprecated
-    public static void setProperty(String name, String value) {
-        if (Guest.isHere()) {
-            Security.setProperty(name, value);
-        }
     }
 }

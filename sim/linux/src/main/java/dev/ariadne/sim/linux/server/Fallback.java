@@ -41,7 +41,7 @@ public final class Fallback {
     /** Ends the run if the fallback is used, because it lacks a feature. */
     public static void reject(Sim sim, String feature) {
         reason().ifPresent(why -> {
-            throw sim.fail(feature + " is not available in the fallback mode. " + why);
+            throw Simulator.of(sim).fail(feature + " is not available in the fallback mode. " + why);
         });
     }
 }

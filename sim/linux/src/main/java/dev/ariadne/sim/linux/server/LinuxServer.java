@@ -98,8 +98,8 @@ public final class LinuxServer extends BootListener {
         this.original = original;
         machine = sim.server(name, program.program, program.arguments.toArray(String[]::new))
                 .readyOnLog(program.readyLine);
-        sim.atEnd(listenTo(sim.world().trace(), machine.id()));
-        sim.atEnd(() -> {
+        Simulator.of(sim).atEnd(listenTo(sim.world().trace(), machine.id()));
+        Simulator.of(sim).atEnd(() -> {
             isClosed = true;
             closeStandIn();
         });
@@ -243,7 +243,7 @@ public final class LinuxServer extends BootListener {
     /** Ends the run even if the caller catches the returned exception. */
     private IllegalStateException stop(FailureType type, String message) {
         IllegalStateException failure = new IllegalStateException(message);
-        (original == null ? sim : original.sim).checks().violated(type.label, message, failure);
+        Simulator.of((original == null ? sim : original.sim)).checks().violated(type.label, message, failure);
         return failure;
     }
 

@@ -45,12 +45,13 @@ public record MigrationProgram(ClassLoader classes, Launch launch) {
                     .lines()
                     .filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*"))
                     .toList();
-            throw sim.fail(launch
-                    + outcome
-                    + lines.stream()
-                            .skip(Math.max(0, lines.size() - LOG_LINES))
-                            .map(line -> "\n  " + line)
-                            .collect(Collectors.joining()));
+            throw Simulator.of(sim)
+                    .fail(launch
+                            + outcome
+                            + lines.stream()
+                                    .skip(Math.max(0, lines.size() - LOG_LINES))
+                                    .map(line -> "\n  " + line)
+                                    .collect(Collectors.joining()));
         }
         recordAccesses(used, AccessRecorder.of(sim.world().trace()));
     }

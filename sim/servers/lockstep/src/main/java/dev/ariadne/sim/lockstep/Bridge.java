@@ -81,7 +81,7 @@ public final class Bridge<S extends RealServer> {
         server = factory.apply(this);
         Services.notReadyWhile(machine, () -> isRunning && server.isRecovering(currentMonotonicNanos() / 1_000));
         open.put(key, this);
-        sim.atEnd(() -> {
+        Simulator.of(sim).atEnd(() -> {
             open.remove(key);
             try {
                 server.close();
@@ -245,9 +245,9 @@ public final class Bridge<S extends RealServer> {
         hasFailed = true;
         if (e instanceof ServerException known) {
             String message = String.valueOf(e.getMessage());
-            sim.checks().violated(known.type.label, message, new AssertionError(message));
+            Simulator.of(sim).checks().violated(known.type.label, message, new AssertionError(message));
         } else {
-            sim.checks().violated(FailureType.SERVER_FAILED.label, machine.name() + ": " + e, e);
+            Simulator.of(sim).checks().violated(FailureType.SERVER_FAILED.label, machine.name() + ": " + e, e);
         }
     }
 }

@@ -194,17 +194,6 @@ public final class MongoDb {
                 + (isReplicaSet ? "?replicaSet=" + SET_NAME : "");
     }
 
-    /**
-     * Returns the same as {@link #url}.
-     *
-     * @deprecated use {@link #url}, as with the other servers
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // users need not depend on Error Prone
-    public String uri() {
-        return url();
-    }
-
     /** Returns the machines, for example to restart one or to aim faults at them. */
     public List<Machine> machines() {
         return machines;

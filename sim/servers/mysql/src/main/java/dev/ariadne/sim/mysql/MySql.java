@@ -58,28 +58,6 @@ public final class MySql {
         });
     }
 
-    /**
-     * Adds a server whose database "app" is created by SQL scripts.
-     *
-     * @deprecated pass {@link Schema#sql}, as with PostgreSQL
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // users need not depend on Error Prone
-    public static MySql on(Sim sim, String name, String... scripts) {
-        return on(sim, name, Schema.sql(scripts));
-    }
-
-    /**
-     * Reads a script from the class path.
-     *
-     * @deprecated use {@link Schema#resources}, as with PostgreSQL
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // the replacement is internal
-    public static String script(String path) {
-        return Texts.resource(path);
-    }
-
     /** Returns a sentence that says what to install, or nothing if this computer can run MySQL in a simulation. */
     public static Optional<String> whyUnavailable() {
         return Product.MYSQL.program.whyUnavailable();

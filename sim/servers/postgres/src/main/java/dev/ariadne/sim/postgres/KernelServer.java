@@ -156,7 +156,7 @@ final class KernelServer implements Server, LinuxServer.Product {
         if (sim.supervisor().process(machine().id()).disk().wipes() > 0) {
             String message = "The fault WIPE hit " + server.name()
                     + ", which cannot start without its data directory. Aim it at other machines with Faults.on.";
-            sim.checks().violated(FailureType.NOT_SIMULATED.label, message, new AssertionError(message));
+            Simulator.of(sim).checks().violated(FailureType.NOT_SIMULATED.label, message, new AssertionError(message));
         }
     }
 

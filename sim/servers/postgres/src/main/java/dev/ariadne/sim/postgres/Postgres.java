@@ -99,7 +99,7 @@ public final class Postgres {
                                         sim, hosts.get(0), installation, initdb, schema.recipe, settings))
                                 : KernelServer.add(sim, hosts, installation, initdb, schema.recipe, settings));
             } catch (IOException e) {
-                throw sim.fail(String.valueOf(e.getMessage()));
+                throw Simulator.of(sim).fail(String.valueOf(e.getMessage()));
             }
         });
     }

@@ -85,7 +85,7 @@ public final class Redis {
             try {
                 return new Redis(sim, name, hasStandby);
             } catch (IOException e) {
-                throw sim.fail(String.valueOf(e.getMessage()));
+                throw Simulator.of(sim).fail(String.valueOf(e.getMessage()));
             }
         });
     }
@@ -103,17 +103,6 @@ public final class Redis {
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-    }
-
-    /**
-     * Returns whether this computer can run Redis or Valkey in a simulation.
-     *
-     * @deprecated use {@link #whyUnavailable}, as with the other servers
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // users need not depend on Error Prone
-    public static boolean isInstalled() {
-        return whyUnavailable().isEmpty();
     }
 
     /**
@@ -188,17 +177,6 @@ public final class Redis {
     /** Returns {@code redis://name:6379}, which leads to the current primary. */
     public String url() {
         return "redis://" + host + ":" + settings.port();
-    }
-
-    /**
-     * Returns the same as {@link #url}.
-     *
-     * @deprecated use {@link #url}, as with the other servers
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // users need not depend on Error Prone
-    public String uri() {
-        return url();
     }
 
     /**

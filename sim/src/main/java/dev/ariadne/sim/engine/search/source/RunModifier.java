@@ -7,6 +7,7 @@ import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.search.source.VariedRuns.Share;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.race.RaceCheck;
@@ -100,7 +101,7 @@ public final class RunModifier implements RunSource {
 
     @Override
     public void ended(RunSpec modified, RunResult run) {
-        hasMachines |= run instanceof Ended ended && ended.sim().hasMachines();
+        hasMachines |= run instanceof Ended ended && Simulator.of(ended.sim()).hasMachines();
         scheduler.ended(running.remove().turn, run);
     }
 }

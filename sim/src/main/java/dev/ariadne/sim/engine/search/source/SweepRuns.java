@@ -44,7 +44,7 @@ public final class SweepRuns implements Scheduler.Source {
 
     /** Returns whether a sweep could aim faults in a run. It cannot see the steps of {@code Host} programs. */
     public static boolean suits(Sim sim) {
-        return sim.hasMachines()
+        return Simulator.of(sim).hasMachines()
                 && sim.nemesis().history().windows().stream()
                         .anyMatch(window -> !window.space().kinds().isEmpty());
     }
@@ -82,7 +82,8 @@ public final class SweepRuns implements Scheduler.Source {
     @Override
     public void ended(RunSpec spec, RunResult run) {
         hasResult |= !(run instanceof Skipped);
-        if (run instanceof Ended ended && (hasMachines || ended.sim().hasMachines())) {
+        if (run instanceof Ended ended
+                && (hasMachines || Simulator.of(ended.sim()).hasMachines())) {
             hasMachines = true;
             isLight |= RunSpec.replaying(run.plan()).load() == RunSpec.Load.LIGHT;
             hasWindows |= suits(ended.sim());

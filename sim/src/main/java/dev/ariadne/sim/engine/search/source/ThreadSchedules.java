@@ -79,8 +79,9 @@ public final class ThreadSchedules implements Scheduler.Source {
             return;
         }
         Simulator simulator = Simulator.of(ended.sim());
-        mayHaveMachines =
-                hasConcurrentOwnCode || run instanceof Skipped || ended.sim().hasMachines();
+        mayHaveMachines = hasConcurrentOwnCode
+                || run instanceof Skipped
+                || Simulator.of(ended.sim()).hasMachines();
         hasConcurrentOwnCode |= simulator.schedule().hasConcurrentOwnCode();
         work += simulator.work();
         boot = simulator.costs().boot();

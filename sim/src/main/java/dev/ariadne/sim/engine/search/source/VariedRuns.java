@@ -4,6 +4,7 @@ import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Failed;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Variations;
@@ -84,7 +85,7 @@ public final class VariedRuns implements Scheduler.Source {
             repeatsSeeds = false; // each further run could take the whole time limit too
             return;
         }
-        hasMachines |= ended.sim().hasMachines();
+        hasMachines |= Simulator.of(ended.sim()).hasMachines();
         // The sweep may have taken this seed. If its regular run fails too, the failure is more than a warning.
         if (repeatsSeeds && run instanceof Failed && spec.branch() instanceof Branch.Fresh && spec.isVaried()) {
             controls.add(RunSpec.ofSeed(run.seed()));

@@ -108,7 +108,7 @@ public final class PostgresServer implements RealServer, Server {
                 try {
                     return imageSource.get();
                 } catch (IOException e) {
-                    throw bridge.sim().fail(String.valueOf(e.getMessage()));
+                    throw Simulator.of(bridge.sim()).fail(String.valueOf(e.getMessage()));
                 }
             });
         }

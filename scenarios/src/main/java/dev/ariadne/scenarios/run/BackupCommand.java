@@ -1,9 +1,0 @@
-package dev.ariadne.scenarios.run;
-
-/**
- * The former name of {@link dev.ariadne.kvstore.cli.BackupCommand}.
- *
- * @deprecated use the class in {@code dev.ariadne.kvstore.cli}
- */
-@Deprecated
-public final class BackupCommand extends dev.ariadne.kvstore.cli.BackupCommand {}

@@ -1,9 +1,0 @@
-package dev.ariadne.scenarios.run;
-
-/**
- * The former name of {@link dev.ariadne.scenarios.cli.Main}.
- *
- * @deprecated use the class in {@code dev.ariadne.scenarios.cli}
- */
-@Deprecated
-public final class Main extends dev.ariadne.scenarios.cli.Main {}
