@@ -112,10 +112,13 @@ class HttpScriptTest {
     }
 
     @Test
-    void late_visibility_only_warns_and_can_be_declared() {
-        assertThat(result("lags", shop -> plain())).startsWith("passed").contains("404 after an acknowledged write");
-        assertThat(result("lags", shop -> plain().expectStatus(200).eventually()))
+    void late_visibility_is_wrong_unless_it_is_declared() {
+        assertThat(result("lags", shop -> plain())).contains("had acknowledged PUT /orders/user-2", "add eventually()");
+        assertThat(result("lags", shop -> plain().eventually())).isEqualTo("passed");
+        assertThat(result("lags", shop -> put().get("/orders/{id}").expectStatus(200, 404)))
                 .isEqualTo("passed");
+        assertThat(result("lags after 202", shop -> plain())).isEqualTo("passed");
+        assertThat(result("drops after 202", shop -> plain())).contains("still wrong after 45 s");
         assertThat(result("drops", shop -> plain().eventually())).contains("still wrong after 45 s");
     }
 

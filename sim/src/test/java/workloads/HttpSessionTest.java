@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.ariadne.sim.check.Policy;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
@@ -209,38 +209,41 @@ class HttpSessionTest {
         assertThat(RUNS.failure("failedSetup")).contains("POST /bearer returned 401", "The load cannot start");
     }
 
-    @SimTest(seeds = 1)
-    void unlisted_leader_gets_the_credentials_that_it_demands(Sim sim) {
-        assertAllSucceed(
-                sim,
-                script().header("Authorization", "t").put("/leader", "x").expectStatus(200),
-                script().header("Authorization", "t")
-                        .get("/status/307?http://two/leader")
-                        .expectStatus(200),
-                script().post("/set", "a=1").get("/leader").expect("a=1"),
-                script().header("Authorization", "t")
-                        .get("/status/307?http://two/leader")
-                        .expectStatus(401),
-                script().followingRedirects(true)
-                        .header("Authorization", "t")
-                        .get("/leader")
-                        .expectStatus(401));
+    static void unlistedLeader(Sim sim) {
+        start(sim, script().header("Authorization", "t").put("/leader", "x").expectStatus(200));
+        sim.run();
+    }
+
+    @Test
+    void failure_names_the_unlisted_origin_that_needs_credentials() {
+        assertThat(RUNS.failure("unlistedLeader"))
+                .contains("redirected to http://two/leader", "list that origin in HttpScript.to", "returned 401");
     }
 
     @SimTest(seeds = 1)
-    void unlisted_leader_may_demand_credentials_with_a_redirect(Sim sim) {
-        String leader = "/status/307?http://two/guarded?";
+    void listed_leader_gets_the_credentials(Sim sim) {
+        assertAllSucceed(
+                sim,
+                HttpScript.to("http://one", "http://two")
+                        .header("Authorization", "t")
+                        .put("/leader", "x")
+                        .expectStatus(200),
+                HttpScript.to("http://one", "http://two")
+                        .post("/set", "a=1")
+                        .get("/leader")
+                        .expect("a=1"));
+    }
+
+    @SimTest(seeds = 1)
+    void saved_url_of_an_unlisted_origin_gets_no_credentials(Sim sim) {
         assertAllSucceed(
                 sim,
                 script().header("Authorization", "t")
-                        .put(leader + "/login", "x")
-                        .expect("hello"),
-                script().post("/set", "s=1").get(leader + "/gate?next=/guarded").expect("hello"),
-                script().header("Authorization", "t").get(leader + "/echo").expect("token[]"),
-                script().followingRedirects(true)
-                        .header("Authorization", "t")
-                        .get(leader + "/login")
-                        .expect("Sign in"));
+                        .post("/set", "a=1")
+                        .post("/status/201?http://two/echo", "")
+                        .saveHeader("job", "Location")
+                        .get("{job}")
+                        .expect("two GET /echo body[] cookie[] token[]"));
     }
 
     @SimTest(seeds = 1)
@@ -252,14 +255,57 @@ class HttpSessionTest {
                 script().post("/mirror", "{\"query\": \"{ user { uuid } }\"}").expect("{ user { uuid } }"));
     }
 
-    @SimTest(seeds = 1)
-    void guesses_only_warn_unless_the_test_is_strict(Sim sim) {
+    static void malformedJsonIsChecked(Sim sim) {
+        start(sim, script().post("/mirror", "{\"a\": 1, \"b\": NaN}").expectJson("/a", "1"));
+        sim.run();
+    }
+
+    static void malformedJsonIsSaved(Sim sim) {
+        start(sim, script().post("/mirror", "{a=1}").saveJson("a", "/a"));
+        sim.run();
+    }
+
+    @Test
+    void malformed_json_is_wrong() {
+        assertThat(RUNS.failure("malformedJsonIsChecked")).contains("not valid JSON", "check its text with expect");
+        assertThat(RUNS.failure("malformedJsonIsSaved")).contains("not valid JSON", "use saveHeader or saveBody");
+    }
+
+    @SimTest(seeds = 1, strict = true)
+    void expectation_can_permit_a_login_page_or_malformed_json(Sim sim) {
         assertAllSucceed(
                 sim,
-                script().post("/status/303?/login", "new secret"),
-                script().post("/unique", "same"),
-                script().post("/mirror", "{\"a\": 1, \"b\": NaN}").expectJson("/a", "1"));
-        assertThat(String.join("", sim.warnings())).contains("login page", "not usually redirect", "not valid JSON");
+                script().post("/status/303?/login", "new secret").expectStatus(303),
+                script().post("/status/303?/login", "new secret").expect("Sign in"),
+                script().post("/mirror", "{\"a\": 1, \"b\": NaN}").expect("\"a\": 1"));
+    }
+
+    @SimTest(seeds = 1, strict = true)
+    void write_may_end_on_a_result_page(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/status/303?/thanks", "{id}"),
+                script().post("/unique", "the same for all operations"),
+                script().post("/login", "me").post("/orders", "{}").post("/logout", ""));
+    }
+
+    /** The service responds to the first attempt of an operation with 504, and redirects the second attempt. */
+    @SimTest(seeds = 1)
+    void duplicate_write_may_end_on_a_page_that_no_trial_has_seen(Sim sim) {
+        sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The service imitates a lost response.");
+        start(sim, script().post("/votes", "{id}"));
+        sim.run();
+        assertThat(Simulator.of(sim).operationCounts().all()).containsEntry("failed operations", 1L);
+    }
+
+    static void permanentMaintenance(Sim sim) {
+        restartAfterThreeSeconds(sim, start(sim, script().post("/closing", "{id}")));
+        sim.run();
+    }
+
+    @Test
+    void permanent_maintenance_page_acknowledges_no_write() {
+        assertThat(RUNS.failure("permanentMaintenance")).contains("does not usually redirect");
     }
 
     @SimTest(seeds = 1, strict = true)
@@ -281,13 +327,34 @@ class HttpSessionTest {
     }
 
     static void withoutLogin(Sim sim) {
-        Simulator.of(sim).alarms().enter(Policy.Mode.STRICT);
-        assertAllSucceed(sim, script().post("/orders", "{}").expectStatus(200));
+        start(sim, script().post("/orders", "{}").expectStatus(200));
+        sim.run();
+    }
+
+    static void loginThatExpires(Sim sim) {
+        start(sim, script().post("/login", "me").once().post("/orders", "{}"));
+        sim.run();
+    }
+
+    static void forgottenSession(Sim sim) {
+        restartAfterThreeSeconds(
+                sim, start(sim, script().post("/session", "{id}").post("/cart?user0-5", "")));
+        sim.run();
     }
 
     @Test
-    void login_page_acknowledges_no_write() {
-        assertThat(RUNS.failure("withoutLogin")).contains("That is a login page");
+    void write_that_ends_on_a_login_page_is_wrong() {
+        for (String method : List.of("withoutLogin", "loginThatExpires", "forgottenSession")) {
+            Sim run = RUNS.seed(method, 1);
+            assertThat(Runs.describe(run)).as(method).contains("AssertionError", "That is a login page", "asLogin()");
+        }
+    }
+
+    private static void restartAfterThreeSeconds(Sim sim, Machine machine) {
+        sim.world().schedule(ofSeconds(3).toNanos(), () -> {
+            machine.kill();
+            machine.start();
+        });
     }
 
     @SimTest(seeds = 1)
@@ -296,13 +363,10 @@ class HttpSessionTest {
                 sim,
                 script().get("/catalog").expect("book"),
                 script().put("/cache?{id}", "x").get("/cache?{id}"));
-        sim.world().schedule(ofSeconds(3).toNanos(), () -> {
-            one.kill();
-            one.start();
-        });
+        restartAfterThreeSeconds(sim, one);
         sim.run();
         assertThat(Simulator.of(sim).operationCounts().all()).containsKey("failed operations");
-        assertThat(String.join("", sim.warnings())).contains("404 after an acknowledged write");
+        assertThat(sim.warnings()).isEmpty();
     }
 
     /** The first operation begins with the first instance. */

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** A correct HTTP service with logins, cookies and redirects. A token is the time of its expiry, so every instance accepts it. */
+/** An HTTP service with logins, cookies and redirects. A token is the time of its expiry, so every instance accepts it. */
 public final class Portal {
     private final String name;
     private final long readyAt;
@@ -54,7 +54,20 @@ public final class Portal {
                 int status = (token + cookie).isEmpty() ? 401 : 200;
                 reply(exchange, name.equals("two") ? status : 307, token + cookie, "Location", "http://two/leader");
             }
-            case "/guarded" -> reply(exchange, (token + cookie).isEmpty() ? 302 : 200, "hello", "Location", query);
+            case "/logout" -> reply(exchange, 303, "", "Location", "/login");
+            case "/session" -> {
+                expiries.put("s=" + body, Long.MAX_VALUE);
+                reply(exchange, 200, "welcome", "Set-Cookie", "s=" + body);
+            }
+            case "/cart" -> {
+                boolean isKnown = expiries.containsKey(cookie) && !cookie.equals("s=" + query);
+                reply(exchange, isKnown ? 200 : 302, "added", "Location", "/login");
+            }
+            case "/votes" -> {
+                boolean isFirst = expiries.put(body, now) == null;
+                reply(exchange, !isFirst ? 303 : body.endsWith("-2") ? 504 : 201, "", "Location", "/results");
+            }
+            case "/closing" -> reply(exchange, readyAt > 0 ? 302 : 200, "", "Location", "/maintenance");
             case "/me" -> reply(exchange, cookie.contains("s=") ? 200 : 401, "me");
             case "/header" ->
                 reply(exchange, 200, name + " " + exchange.getRequestHeaders().get(query) + body);

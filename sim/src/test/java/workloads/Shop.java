@@ -65,7 +65,8 @@ public final class Shop {
                 sync(file);
                 sync(folder);
             }
-            reply(exchange, quirk.equals("duplicates") ? 503 : quirk.equals("busy") ? 409 : 200, "");
+            int success = mode.endsWith("after 202") ? 202 : 200;
+            reply(exchange, quirk.equals("duplicates") ? 503 : quirk.equals("busy") ? 409 : success, "");
         } else if (method.equals("DELETE")) {
             reply(exchange, !Files.deleteIfExists(file) ? 404 : quirk.equals("busy") ? 503 : 204, "");
         } else if (file.equals(folder)) {
@@ -85,7 +86,7 @@ public final class Shop {
             reply(exchange, 429, "");
         } else if (isFirst && mode.equals("cold cache")) {
             reply(exchange, 500, "");
-        } else if (quirk.equals("lags") || !Files.exists(file)) {
+        } else if (quirk.startsWith("lags") || !Files.exists(file)) {
             reply(exchange, 404, "");
         } else {
             reply(exchange, 200, quirk.equals("empty") ? "" : Files.readString(file, ISO_8859_1));

@@ -92,12 +92,6 @@ public record Policy(
                 };
     }
 
-    /** Returns whether a check may continue with a warning, instead of rejecting the result that it has observed. */
-    public boolean tolerates(Observation.Certainty certainty) {
-        return certainty == Observation.Certainty.QUESTION
-                || (certainty == Observation.Certainty.DOUBTFUL && !is(Mode.STRICT));
-    }
-
     /** Returns whether the thread may survive an exception, because an earlier run has already failed with it. */
     public boolean continuesPast(Observation.Uncaught uncaught) {
         return !ignoresAssertion(uncaught)

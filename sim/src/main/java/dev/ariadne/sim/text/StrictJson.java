@@ -22,12 +22,8 @@ public final class StrictJson {
 
     /** Returns nothing unless the text is exactly one JSON value. */
     public static Optional<JsonElement> parse(String text) {
-        return parse(text, Strictness.STRICT);
-    }
-
-    public static Optional<JsonElement> parse(String text, Strictness strictness) {
         JsonReader reader = new JsonReader(new StringReader(text));
-        reader.setStrictness(strictness);
+        reader.setStrictness(Strictness.STRICT);
         try {
             JsonElement value = JsonParser.parseReader(reader);
             return !text.isBlank() && reader.peek() == JsonToken.END_DOCUMENT ? Optional.of(value) : Optional.empty();

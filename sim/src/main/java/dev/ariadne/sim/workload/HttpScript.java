@@ -41,7 +41,7 @@ public final class HttpScript implements Workload.Setup {
         builder = new ScriptBuilder(urls);
     }
 
-    /** Returns an empty script for a service, such as {@code http://shop:8080}. */
+    /** Returns an empty script for a service, such as {@code http://shop:8080}. No other origin gets the script's credentials. */
     public static HttpScript to(String baseUrl) {
         return new HttpScript(List.of(baseUrl));
     }
@@ -134,7 +134,8 @@ public final class HttpScript implements Workload.Setup {
 
     /**
      * Fails the run if the previous request returns another status, unless that status reports an outage. A listed status always counts as a
-     * success, and a listed redirect is not followed. Without this call, a status outside 200 to 299 usually fails only the operation.
+     * success, and a listed redirect is not followed. Without this call, a status outside 200 to 299 fails only the operation, except
+     * for a 404 or 410 after an acknowledged write.
      */
     public HttpScript expectStatus(int status, int... alternatives) {
         builder.expectStatus(status, alternatives);

@@ -27,8 +27,12 @@ record DestinationRule(Script script, SharedSession shared, HttpSession session)
                                         && path.equals(session.uriOf(login, 0).getPath())));
     }
 
-    /** Decides whether the page at the end of a redirect is the result of the request. */
-    Response check(ScriptRequest request, Response response) {
+    /**
+     * Decides whether the page at the end of a redirect is the result of the request.
+     *
+     * @param isDuplicate whether another attempt of the request may have taken effect. A service may send a duplicate to a page that no trial has seen.
+     */
+    Response check(ScriptRequest request, Response response, boolean isDuplicate) {
         boolean passes = SimThread.simulate(() -> session.wouldPass(request, response));
         if (passes && (!request.isWrite() || request.identifiesBody)) {
             return response;
@@ -36,22 +40,21 @@ record DestinationRule(Script script, SharedSession shared, HttpSession session)
         boolean isLoginPage = SimThread.simulate(() -> endsOnLoginPage(request, response));
         boolean isUnusual = (isLoginPage || !Redirects.isResult(response.route().get(0), response.uri()))
                 && isUnusuallyRedirected(request);
-        if (!isUnusual && !(isLoginPage && request.isWrite())) {
+        if (isLoginPage && (isUnusual || request.isWrite())) {
+            return response.diverted(
+                    "That is a login page, which acknowledges nothing. Log in with asLogin(). If that page means success, list the redirect in expectStatus, or expect a text of the page.",
+                    false);
+        } else if (!isUnusual || (passes && isDuplicate && !mayBeOutage(response))) {
             return response;
         }
-        String reason = isLoginPage
-                ? "That is a login page, which acknowledges nothing. Log in with asLogin(), or list the redirect in expectStatus if it means success."
-                : "The service does not usually redirect this request. Call followingRedirects(true) if that page is its result.";
-        boolean isOutage = isUnusual
-                && (isLoginPage
-                        || shared.faultsAreActive()
-                        || (Redirects.isNotice(response.uri(), response.body()) && shared.mayStillRecover()));
-        if (!passes || isOutage || request.isLogin) {
-            return response.diverted(reason, !isLoginPage);
-        }
-        String doubt = request + " was redirected to " + Redirects.pathOf(response.uri())
-                + ", and counted as a success. " + reason;
-        return shared.reportDoubt(doubt) ? response : response.diverted(reason, !isLoginPage);
+        return response.diverted(
+                "The service does not usually redirect this request. Call followingRedirects(true) if that page is its result.",
+                true);
+    }
+
+    private boolean mayBeOutage(Response response) {
+        return shared.context.faultsAreActive()
+                || (Redirects.isNotice(response.uri(), response.body()) && shared.mayStillRecover());
     }
 
     private boolean isUnusuallyRedirected(ScriptRequest request) {

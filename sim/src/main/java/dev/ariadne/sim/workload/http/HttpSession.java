@@ -1,9 +1,6 @@
 package dev.ariadne.sim.workload.http;
 
 import com.google.common.collect.Maps;
-import com.google.gson.JsonElement;
-import com.google.gson.Strictness;
-import dev.ariadne.sim.text.StrictJson;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.http.SessionValues.Saved;
 import dev.ariadne.sim.workload.load.OperationIds;
@@ -11,10 +8,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,6 +36,10 @@ final class HttpSession implements SessionValues {
     private final Script script;
     private final String id;
     private final Map<String, Saved> saved = new LinkedHashMap<>();
+
+    /** Has one element for each attempt of a write that may have taken effect. */
+    private final List<ScriptRequest> attempts = new ArrayList<>();
+
     private CookieJar cookies;
     private int loginGeneration;
 
@@ -121,26 +123,24 @@ final class HttpSession implements SessionValues {
                 + fill(" " + request.body + " " + script.headers + " " + request.headers) + cookies.all();
     }
 
-    @Override
-    public Optional<JsonElement> jsonOf(Response response) {
-        // Some services prefix their JSON, so that a browser cannot run it as a script.
-        Optional<JsonElement> strict = StrictJson.parse(response.body().replaceFirst("^\\)]}',?\n", ""));
-        if (strict.isPresent()) {
-            return strict;
-        }
-        Optional<JsonElement> lenient = StrictJson.parse(response.body(), Strictness.LENIENT)
-                .filter(value -> value.isJsonObject() || value.isJsonArray());
-        String doubt =
-                "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response.";
-        return lenient.filter(any -> shared.reportDoubt(doubt));
-    }
-
     /**
-     * Sends a request, and follows the redirects that the request does not expect. If the shared login has expired, repeats the login and the request.
+     * Sends a request, and follows the redirects that the request does not expect.
      *
      * @param instance selects one of the script's URLs, modulo their number
      */
     Response send(ScriptRequest request, int instance) throws IOException, InterruptedException {
+        if (request.isWrite()) {
+            attempts.add(request);
+        }
+        Response response = sendLoggedIn(request, instance);
+        if (response.diversion() != null) {
+            attempts.remove(request);
+        }
+        return response;
+    }
+
+    /** If the shared login has expired, repeats the login and the request. */
+    private Response sendLoggedIn(ScriptRequest request, int instance) throws IOException, InterruptedException {
         HttpTransport transport = new HttpTransport(script, shared, this);
         DestinationRule rule = new DestinationRule(script, shared, this);
         boolean mayLogIn = true;
@@ -152,7 +152,9 @@ final class HttpSession implements SessionValues {
             }
             Response response = transport.send(request, instance);
             if (!SimThread.simulate(() -> rule.needsLogin(request, response))) {
-                return response.isRedirected() ? rule.check(request, response) : response;
+                return response.isRedirected()
+                        ? rule.check(request, response, Collections.frequency(attempts, request) > 1)
+                        : response;
             } else if (!mayLogIn) {
                 return response.diverted(
                         "The service still demands a login, although the script has just repeated its login.", true);

@@ -55,41 +55,27 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
         String name = SimThread.simulate(
                 () -> request.method + " " + session.placeholders().path(request.path));
         URI uri = SimThread.simulate(() -> session.uriOf(request, instance));
-        String origin = Redirects.originOf(uri);
         List<URI> route = new ArrayList<>();
         boolean isSeeOther = false;
         while (true) {
             route.add(uri);
-            String current = Redirects.originOf(uri);
-            boolean isTrusted = current.equals(origin)
-                    || script.isInstance(uri)
-                    || SimThread.simulate(() -> shared.adoptedOrigins.contains(current));
+            boolean isTrusted = script.isInstance(uri);
             URI scope = script.onInstance(uri, 0);
             List<String> cookies = session.cookiesFor(scope, mode, isTrusted);
             Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, cookies));
-            if (!current.equals(origin) && !script.isInstance(uri)) {
+            if (!isTrusted) {
                 headers.remove("host");
             }
             HttpResponse<String> received = await(submit(request, uri, isSeeOther, headers));
             int status = received.statusCode();
-            String remark = isTrusted ? "" : " (without credentials, because HttpScript.to does not list that origin)";
             Response response = new Response(
-                    route.size() == 1 ? name : name + ", redirected to " + uri + remark + ",",
+                    describe(name, route, isTrusted),
                     status,
                     received.headers(),
                     received.body(),
                     List.copyOf(route),
                     isSeeOther,
                     null);
-            if (!isTrusted && demandsCredentials(request, response)) {
-                SimThread.simulate(() -> shared.adoptedOrigins.add(current));
-                shared.reportGap(
-                        current,
-                        "sent its credentials to " + current
-                                + ", which demanded them after a redirect. List all instances in HttpScript.to(url, otherUrls...)");
-                route.remove(route.size() - 1);
-                continue;
-            }
             session.keepCookies(scope, received.headers());
             boolean follows = !request.accepts(status) && !Boolean.FALSE.equals(script.followsRedirects);
             Optional<URI> target = follows ? response.target() : Optional.empty();
@@ -104,26 +90,11 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
         }
     }
 
-    /** Only a script in the form of version 0.5, which sent credentials everywhere, may rely on such a demand. */
-    private boolean demandsCredentials(ScriptRequest request, Response response) {
-        int status = response.status();
-        boolean hasNoEffect = status / 100 == 4 || (status / 100 == 2 && (!request.isWrite() || response.isSeeOther()));
-        boolean isWrong = hasNoEffect
-                ? !response.isTemporary() && !SimThread.simulate(() -> session.wouldPass(request, response))
-                : !request.accepts(status) && redirectsToLogin(request, response);
-        return isWrong
-                && script.sharedRequests.isEmpty()
-                && script.urls.size() == 1
-                && script.followsRedirects == null
-                && (session.hasCookies()
-                        || Redirects.isCredential(script.headers.keySet() + " " + request.headers.keySet()));
-    }
-
-    private boolean redirectsToLogin(ScriptRequest request, Response response) {
-        return !script.mayEndOnLoginPage(request)
-                && response.target()
-                        .filter(target -> Redirects.leadsToLogin(response.uri(), target))
-                        .isPresent();
+    private static String describe(String request, List<URI> route, boolean isTrusted) {
+        String remark = isTrusted ? "" : " (without credentials; list that origin in HttpScript.to if it needs them)";
+        return route.size() == 1
+                ? request + remark
+                : request + ", redirected to " + route.get(route.size() - 1) + remark + ",";
     }
 
     private CompletableFuture<HttpResponse<String>> submit(

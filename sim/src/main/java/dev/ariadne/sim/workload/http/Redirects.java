@@ -94,15 +94,6 @@ final class Redirects {
         return LOGIN_PATH.matcher(path).find();
     }
 
-    /** Recognizes a redirect to a login page before the client follows it, by its path or by a parameter that leads back to the request. */
-    static boolean leadsToLogin(URI requested, URI target) {
-        String leadsBack = "(?i)(.*&)?(next|continue|goto|service|(return|redirect)\\w*)=[^&]*"
-                + Pattern.quote(pathOf(requested)) + ".*";
-        return !isLoginPath(pathOf(requested))
-                && (isLoginPath(pathOf(target))
-                        || Objects.toString(target.getQuery(), "").matches(leadsBack));
-    }
-
     /** A password field alone is not enough, because the page of an account has one too. */
     static boolean isLoginPage(URI requested, URI page, String body) {
         boolean leadsBack = Objects.toString(page.getQuery(), "").contains(requested.getPath());

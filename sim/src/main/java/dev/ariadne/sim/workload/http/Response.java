@@ -1,6 +1,8 @@
 package dev.ariadne.sim.workload.http;
 
 import com.google.common.base.Ascii;
+import com.google.gson.JsonElement;
+import dev.ariadne.sim.text.StrictJson;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.List;
@@ -39,6 +41,12 @@ record Response(
         return status == 404 || status == 410;
     }
 
+    /** Returns whether the response declares no length, so that a truncated body looks complete. */
+    boolean endsWithItsConnection() {
+        return headers.firstValue("content-length").isEmpty()
+                && headers.firstValue("transfer-encoding").isEmpty();
+    }
+
     boolean isRedirected() {
         return route.size() > 1;
     }
@@ -52,6 +60,11 @@ record Response(
         return headers.firstValue("location")
                 .filter(any -> Redirects.STATUSES.contains(status))
                 .map(location -> Redirects.resolve(uri(), location));
+    }
+
+    /** Returns nothing unless the body is valid JSON. Some services prefix their JSON, so that a browser cannot run it as a script. */
+    Optional<JsonElement> json() {
+        return StrictJson.parse(body.replaceFirst("^\\)]}',?\n", ""));
     }
 
     Response diverted(String reason, boolean isTemporary) {

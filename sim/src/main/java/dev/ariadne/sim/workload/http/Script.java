@@ -88,6 +88,15 @@ final class Script {
         return available;
     }
 
+    /** Returns whether all operations fill a path with the same values. */
+    boolean isSharedResource(String path) {
+        return Placeholders.namesIn(path).stream()
+                .allMatch(name -> sharedRequests.stream()
+                                .anyMatch(request -> request.saves().contains(name))
+                        && requests.stream()
+                                .noneMatch(request -> request.saves().contains(name)));
+    }
+
     String urlOf(int instance) {
         return urls.get(Math.floorMod(instance, urls.size()));
     }

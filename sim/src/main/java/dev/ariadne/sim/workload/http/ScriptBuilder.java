@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the calls of an {@code HttpScript}, and collects them in a {@link Script}. That class documents the methods. */
 public final class ScriptBuilder {
     private static final Pattern STATE = Pattern.compile("[\\p{L}_-]+");
+    private static final String NOT_JSON = ", because it is not valid JSON. If the body need not be valid JSON, ";
 
     final Script script;
 
@@ -135,10 +136,10 @@ public final class ScriptBuilder {
         checkPointer(pointer);
         noteExpected("expectJson", value, true);
         check("expectJson", (response, session) -> {
-            Optional<JsonElement> document = session.jsonOf(response);
+            Optional<JsonElement> document = response.json();
             if (document.isEmpty()) {
-                return Optional.of(
-                        new Flaw("has no value at " + pointer + ", because it is not valid JSON", Evidence.NONE));
+                return Optional.of(new Flaw(
+                        "has no value at " + pointer + NOT_JSON + "check its text with expect", Evidence.NONE));
             }
             Optional<JsonElement> actual = StrictJson.at(document.get(), pointer);
             Optional<JsonElement> literal = session.placeholders().jsonLiteral(value);
@@ -181,11 +182,19 @@ public final class ScriptBuilder {
     public void saveJson(String name, String pointer) {
         checkPointer(pointer);
         previous("saveJson").identifiesBody = true;
+        String part = "value at " + pointer + " in valid JSON";
+        check(
+                "saveJson",
+                (response, session) -> unless(
+                        response.json().isPresent(),
+                        "has no value at " + pointer + NOT_JSON + "use saveHeader or saveBody",
+                        part,
+                        Evidence.of(Direction.MISSING)));
         save(
                 "saveJson",
                 name,
-                "value at " + pointer + " in valid JSON",
-                (response, session) -> session.jsonOf(response)
+                part,
+                (response, session) -> response.json()
                         .flatMap(document -> StrictJson.at(document, pointer))
                         .flatMap(StrictJson::text)
                         .map(text -> new Saved(text, null)));

@@ -72,6 +72,11 @@ final class ScriptDefaults {
                 if (!measured.isEmpty()) {
                     if (mode != modes.get(0)) { // the first trial may have failed for another reason
                         measured.putAll(runTrial(newSession(shared, modes.get(0)), deadline));
+                    } else if (script.followsRedirects == null
+                            && script.requests.stream().anyMatch(ScriptRequest::isWrite)) {
+                        // Only the first operation may create a resource that all operations share.
+                        runTrial(newSession(shared, mode), deadline)
+                                .forEach((name, value) -> measured.merge(name, value, Math::max));
                     }
                     save(measured);
                     return;

@@ -6,10 +6,9 @@ import static dev.ariadne.sim.workload.http.SharedSession.warn;
 import dev.ariadne.sim.check.Direction;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.Evidence.Kind;
-import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.checks.RequestSender;
+import dev.ariadne.sim.workload.http.RunContext.Moment;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
 import dev.ariadne.sim.workload.load.Load;
 import java.io.IOException;
@@ -21,64 +20,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a script, and decides whether a response is a success, an ordinary failure ({@code IOException}) or wrong ({@code
  * AssertionError}). Times are nanoseconds.
  *
- * <p>A 404 after an acknowledged write needs care if the test has not asserted the status, because a correct service may be eventually consistent,
- * or may keep its data only in memory. The runner warns, and the read becomes <em>pending</em>: a retry and the final check repeat the read, but not
- * the write that would hide the loss. The 404 is wrong once it has outlasted the faults by minutes. A restart excuses it, and so does a fault that may have delayed the read until the data expired, unless the
- * script has final requests, which declare that its writes are durable.
+ * <p>A 404 after an acknowledged write is wrong. A restart excuses it, because a correct service may keep its data only in memory, and so does a fault
+ * that may have delayed the read until the data expired. Neither excuse applies if the script has final requests, which declare that its writes are
+ * durable.
+ *
+ * <p>After the status 202 or with {@code eventually}, the read becomes <em>pending</em> instead. A retry and the final check repeat that read, but not
+ * the write that would hide the loss. A pending read is wrong once it has outlasted the faults by minutes.
  */
 public final class ScriptRunner {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final long POLL_MILLIS = 250;
     private static final long FINAL_POLL_MILLIS_MAX = 8_000;
 
-    /** Data that is missing this soon after the start of its operation cannot have expired. */
-    private static final long EXPIRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
-
     final Script script;
-    private final Context context;
+    private final RunContext context;
     private final SharedSession shared;
     private final Map<String, Progress> operations = new LinkedHashMap<>();
 
     /** The responses of the current final check since its last write. All operations can share one response for a listing. */
     private final Map<String, Response> finalResponses = new LinkedHashMap<>();
-
-    /**
-     * The facts about the run that a verdict needs.
-     *
-     * @param starts counts the starts of the processes of all machines
-     * @param patience the time without faults after which a pending read is wrong
-     * @param load is null if the test has opened the script itself
-     */
-    record Context(
-            LongSupplier clock,
-            BooleanSupplier faultsAreActive,
-            LongSupplier starts,
-            Duration patience,
-            @Nullable Load load) {
-        /** For a script that the test opens itself. */
-        static final Context UNKNOWN = new Context(() -> 0, () -> true, () -> 0, Duration.ZERO, null);
-
-        static Context of(Load load) {
-            return new Context(
-                    load::now,
-                    load.harness()::faultsAreActive,
-                    () -> load.harness().machines().stream()
-                            .mapToLong(Services::incarnation)
-                            .sum(),
-                    // A lost write must be reported as such before its retries exhaust the limit of the recovery.
-                    Duration.ofMillis(load.settings().recoveryLimit().toMillis() * 3 / 4),
-                    load);
-        }
-    }
 
     /**
      * One of the final checks of a run.
@@ -96,8 +63,7 @@ public final class ScriptRunner {
         int next;
 
         int furthest = -1;
-        long startsBefore;
-        long startedAt;
+        Moment start;
         boolean mustStartOver;
         boolean isPending;
         boolean isForgotten;
@@ -117,18 +83,19 @@ public final class ScriptRunner {
         /** Selects the instance for the next request. */
         int instance;
 
-        Progress(HttpSession session, int instance) {
+        Progress(HttpSession session, int instance, Moment start) {
+            this.start = start;
             this.instance = instance;
             this.session = session;
         }
     }
 
     /** Sends the requests that precede the load. */
-    private ScriptRunner(Script script, Context context, boolean checksEffects) {
+    private ScriptRunner(Script script, RunContext context, boolean checksEffects) {
         script.checkComplete();
         this.script = script;
         this.context = context;
-        shared = new SharedSession(script, context.load, checksEffects);
+        shared = new SharedSession(script, context, checksEffects);
         try {
             shared.setUp();
             shared.chooseDefaults();
@@ -140,7 +107,7 @@ public final class ScriptRunner {
 
     /** Opens a script that is the operation of a load. Only a thread of the load's machine may call this. */
     public static ScriptRunner of(ScriptBuilder builder, Load load, boolean checksEffects) {
-        return new ScriptRunner(builder.script, Context.of(load), checksEffects);
+        return new ScriptRunner(builder.script, new RunContext(load), checksEffects);
     }
 
     /** Opens a script for a test that calls it from its own operation. */
@@ -149,7 +116,7 @@ public final class ScriptRunner {
         checkState(
                 !script.isDurable && script.requests.stream().noneMatch(request -> request.isEventual),
                 "A script with eventually, afterRecovery or afterPowerLoss must be passed directly to sim.workload.");
-        return new ScriptRunner(script, Context.UNKNOWN, /* checksEffects= */ false);
+        return new ScriptRunner(script, new RunContext(null), /* checksEffects= */ false);
     }
 
     public RequestSender sender() {
@@ -203,8 +170,8 @@ public final class ScriptRunner {
     }
 
     private Progress progressOf(String id) {
-        return SimThread.simulate(
-                () -> operations.computeIfAbsent(id, any -> new Progress(newSession(id), operations.size())));
+        return SimThread.simulate(() -> operations.computeIfAbsent(
+                id, any -> new Progress(newSession(id), operations.size(), context.moment())));
     }
 
     private HttpSession newSession(String id) {
@@ -214,15 +181,14 @@ public final class ScriptRunner {
     /** Runs an operation, or continues it after a failure. */
     public void run(String id) throws IOException, InterruptedException {
         Progress progress = progressOf(id);
-        if (SimThread.simulate(context.faultsAreActive::getAsBoolean)) {
+        if (context.faultsAreActive()) {
             progress.pendingSince = now();
         }
         if (progress.next == 0 || progress.mustStartOver || !(script.isDurable || progress.isPending)) {
             progress.next = 0;
             progress.write = null;
             progress.mustStartOver = false;
-            progress.startsBefore = SimThread.simulate(context.starts::getAsLong);
-            progress.startedAt = now();
+            progress.start = context.moment();
             progress.session.reset();
         }
         try {
@@ -241,13 +207,18 @@ public final class ScriptRunner {
         progress.furthest = Math.max(progress.furthest, progress.next);
         long deadline = now() + HttpSession.TIMEOUT.toNanos();
         while (true) {
+            Moment sent = context.moment();
             Response response = send(request, progress);
             Optional<Mismatch> mismatch = request.check(response, progress.session);
             if (mismatch.isEmpty() || (isRepeated && request.isDelete() && response.isNotFound())) {
                 succeeded(request, response, progress);
                 return;
+            } else if (request.accepts(response.status())
+                    && response.endsWithItsConnection()
+                    && context.mayHaveRestartedSince(sent)) {
+                throw new IOException(response + ", but the end of a process may have truncated that body.");
             } else if (!request.isEventual) {
-                throw rejected(request, response, mismatch.get(), progress);
+                throw rejected(request, response, mismatch.get(), progress, isRepeated);
             } else if (now() >= deadline) {
                 throw pending(response, mismatch.get(), progress);
             }
@@ -302,31 +273,28 @@ public final class ScriptRunner {
     }
 
     /** Throws the assertion if a response is wrong. Otherwise returns the exception of an ordinary failure. */
-    private IOException rejected(ScriptRequest request, Response response, Mismatch mismatch, Progress progress) {
-        if (response.diversion() == null && (!request.statuses.isEmpty() || request.accepts(response.status()))) {
+    private IOException rejected(
+            ScriptRequest request, Response response, Mismatch mismatch, Progress progress, boolean isRepeated) {
+        if (response.diversion() != null) { // a login page, because any other diversion is an outage
+            if (request.isWrite() && !mayHaveLostSession(progress)) {
+                throw mismatch.toAssertion("");
+            }
+        } else if (!request.statuses.isEmpty() || request.accepts(response.status())) {
             throw mismatch.toAssertion("");
-        }
-        if (response.isNotFound() && ((request.isWrite() && response.isSeeOther()) || mustExist(request, progress))) {
+        } else if (response.isNotFound()
+                && ((request.isWrite() && response.isSeeOther()) || mustExist(request, progress))) {
             Response write = progress.write;
             Mismatch loss = new Mismatch(
                     response + ", although the service had acknowledged "
                             + (write == null || response.isSeeOther() ? "the write" : write.request()) + ".",
                     request.evidenceOf(response).and(Evidence.of(Direction.MISSING)),
                     request.declaration);
-            if (write == null || write.status() != HttpURLConnection.HTTP_ACCEPTED) {
-                if (script.isDurable) {
-                    throw loss.toAssertion("");
-                }
-                warn(
-                        request + " returned " + response.status() + " after an acknowledged write."
-                                + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
-            }
-            boolean mayHaveExpired = !progress.isPending
-                    && (now() - progress.startedAt >= EXPIRY_NANOS_MIN || hasDateAdvancedSince(progress.startedAt))
-                    && hasHadFault();
-            boolean mayHaveForgotten = !script.isDurable
-                    && (SimThread.simulate(context.starts::getAsLong) != progress.startsBefore || mayHaveExpired);
-            if (!request.isWrite() && !mayHaveForgotten && context.load != null) {
+            boolean mayBeLate = write != null && write.status() == HttpURLConnection.HTTP_ACCEPTED;
+            // The first attempt of a write may have removed the resource.
+            boolean isExplained = !script.isDurable && (mayHaveLostData(progress) || (request.isWrite() && isRepeated));
+            if (!mayBeLate && !isExplained) {
+                throw loss.toAssertion(remedyForMissingWrite(request, response));
+            } else if (!request.isWrite() && !isExplained) {
                 return pending(response, loss, progress);
             }
         }
@@ -335,21 +303,30 @@ public final class ScriptRunner {
         return failureOf(request, response);
     }
 
-    private boolean hasHadFault() {
-        return context.load != null && !SimThread.simulate(context.load.harness()::isUndisturbed);
+    private static String remedyForMissingWrite(ScriptRequest request, Response response) {
+        if (request.isWrite() && response.isSeeOther()) { // eventually() would repeat the write
+            return " If that page may appear later, list the redirect in expectStatus, and read the page with eventually().";
+        }
+        return " If the write may become visible later, add eventually() to this request."
+                + " If the data may expire, list " + response.status() + " in expectStatus.";
     }
 
-    private boolean hasDateAdvancedSince(long time) {
-        Load load = context.load;
-        return load != null
-                && SimThread.simulate(() -> load.harness().faults().begun().stream()
-                        .anyMatch(each -> each.time() >= time && each.fault() instanceof Fault.AdvanceDate));
+    private boolean mayHaveLostData(Progress progress) {
+        return context.mayHaveRestartedSince(progress.start)
+                || (!progress.isPending && context.mayHaveExpiredSince(progress.start));
+    }
+
+    /** Until a write has shown that the session is valid, any earlier fault may have ended that session or made it unreadable. */
+    private boolean mayHaveLostSession(Progress progress) {
+        return mayHaveLostData(progress)
+                || context.hasBegunSince(progress.start, fault -> true)
+                || (progress.write == null && context.mayHaveHadFault());
     }
 
     /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */
     private boolean mustExist(ScriptRequest request, Progress progress) {
         List<ScriptRequest> earlier = script.requests.subList(0, progress.next);
-        if (!request.path.contains("{")) { // all operations share this resource
+        if (script.isSharedResource(request.path)) {
             return earlier.stream().anyMatch(each -> each.method.equals("PUT") && each.path.equals(request.path))
                     && script.requests.stream().allMatch(each -> !each.isWrite() || each.method.equals("PUT"));
         }
@@ -365,9 +342,9 @@ public final class ScriptRunner {
         if (!progress.isPending) {
             progress.isPending = true;
             progress.pendingSince = now();
-        } else if (now() - progress.pendingSince >= context.patience.toNanos()) {
+        } else if (now() - progress.pendingSince >= context.patience().toNanos()) {
             throw mismatch.toAssertion(
-                    " The response was still wrong after " + context.patience.toSeconds() + " s without faults.");
+                    " The response was still wrong after " + context.patience().toSeconds() + " s without faults.");
         }
         return mismatch.evidence().attachTo(new IOException(response.toString()));
     }
@@ -460,6 +437,6 @@ public final class ScriptRunner {
     }
 
     private long now() {
-        return context.clock.getAsLong();
+        return context.now();
     }
 }

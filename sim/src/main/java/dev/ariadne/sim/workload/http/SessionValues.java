@@ -1,8 +1,6 @@
 package dev.ariadne.sim.workload.http;
 
-import com.google.gson.JsonElement;
 import java.net.URI;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a session that the checks of a response use. */
@@ -10,8 +8,6 @@ interface SessionValues {
     Placeholders placeholders();
 
     String fill(String template);
-
-    Optional<JsonElement> jsonOf(Response response);
 
     void save(String name, Saved value);
 

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.workload.http;
 
-import dev.ariadne.sim.check.Observation.Certainty;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
@@ -15,8 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +33,7 @@ final class SharedSession {
     /** The logins that the setup has sent so far. */
     final List<ScriptRequest> logins = new ArrayList<>();
 
-    /** The origins that count as instances, although the script does not list them. */
-    final Set<String> adoptedOrigins = new TreeSet<>();
-
+    final RunContext context;
     final boolean checksEffects;
 
     /** Is null if the test has opened the script itself. */
@@ -47,17 +42,16 @@ final class SharedSession {
     /** Counts the repetitions of the login. */
     int generation;
 
-    private final @Nullable Load load;
     private final String id;
     private boolean isLoggingIn;
 
     /** The time of the first page that has announced an outage although no fault was active, or -1. */
     private long firstNoticeAt = -1;
 
-    /** @param load is null if the test has opened the script itself */
-    SharedSession(Script script, @Nullable Load load, boolean checksEffects) {
+    SharedSession(Script script, RunContext context, boolean checksEffects) {
         this.script = script;
-        this.load = load;
+        this.context = context;
+        Load load = context.load();
         id = (load == null ? "once" : load.name()) + "-0";
         this.checksEffects = checksEffects;
         defaults = load == null ? null : new ScriptDefaults(load, script);
@@ -70,44 +64,10 @@ final class SharedSession {
         }
     }
 
-    /**
-     * Reports a response that is probably wrong, although the service may be correct. If the run tolerates that doubt, this method warns and returns
-     * true. Otherwise the caller must reject the response, so that the failure shows it.
-     */
-    boolean reportDoubt(String warning) {
-        // A login and the check of effects both rely on every acknowledgement.
-        Certainty certainty = logins.isEmpty() && !checksEffects ? Certainty.DOUBTFUL : Certainty.CERTAIN;
-        boolean isTolerated = load == null
-                ? certainty == Certainty.DOUBTFUL
-                : load.harness().alarms().policy().tolerates(certainty);
-        if (isTolerated) {
-            warn(warning);
-        }
-        return isTolerated;
-    }
-
-    boolean faultsAreActive() {
-        return load != null && SimThread.simulate(load.harness()::faultsAreActive);
-    }
-
     /** Records a page that seems to announce an outage. A page that outlasts the recovery may be an ordinary result with similar words. */
     boolean mayStillRecover() {
-        if (load == null) {
-            return true;
-        }
-        firstNoticeAt = firstNoticeAt < 0 ? load.now() : firstNoticeAt;
-        return load.now() - firstNoticeAt < load.settings().recoveryLimit().toNanos() / 4 * 3;
-    }
-
-    void reportGap(String topic, String phrase) {
-        SimThread.simulate(() -> {
-            String text = "The script for " + script.base + " " + phrase;
-            if (load == null) {
-                warn(text + ".");
-            } else {
-                load.reportGap(topic, text);
-            }
-        });
+        firstNoticeAt = firstNoticeAt < 0 ? context.now() : firstNoticeAt;
+        return context.now() - firstNoticeAt <= context.patience().toNanos();
     }
 
     static void warn(String text) {
