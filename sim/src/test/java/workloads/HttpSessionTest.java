@@ -255,6 +255,31 @@ class HttpSessionTest {
                 script().post("/mirror", "{\"query\": \"{ user { uuid } }\"}").expect("{ user { uuid } }"));
     }
 
+    @SimTest(seeds = 1, strict = true)
+    void illegal_characters_of_a_url_are_encoded(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().get("/find/a b|ä?q=a b%20c&r[]=\"{ uuid }\" 5% 日本#top of page")
+                        .expect("found[q=a b c&r[]=\"{ uuid }\" 5% 日本]")
+                        .post("/mirror", "20 & #")
+                        .saveBody("text")
+                        .get("/find/a b|ä?q=%{text}%")
+                        .expect("found[q=%20 & #%]"),
+                HttpScript.to("http://one/find/a b|ä?q=").get("/x y").expect("found[q=/x y]"));
+    }
+
+    static void savedValueIsNotAUrl(Sim sim) {
+        start(sim, script().post("/mirror", "order: 7").saveBody("order").get("{order}"));
+        sim.run();
+    }
+
+    @Test
+    void saved_value_that_is_not_a_url_is_a_mistake_of_the_test() {
+        assertThat(RUNS.failure("savedValueIsNotAUrl"))
+                .contains("GET {order} cannot be sent", "\"order: 7\", which is not an HTTP URL")
+                .doesNotContain("No recovery");
+    }
+
     static void malformedJsonIsChecked(Sim sim) {
         start(sim, script().post("/mirror", "{\"a\": 1, \"b\": NaN}").expectJson("/a", "1"));
         sim.run();

@@ -71,6 +71,7 @@ public final class Portal {
             case "/me" -> reply(exchange, cookie.contains("s=") ? 200 : 401, "me");
             case "/header" ->
                 reply(exchange, 200, name + " " + exchange.getRequestHeaders().get(query) + body);
+            case "/find/a b|ä" -> reply(exchange, 200, "found[" + query + "]");
             case "/mirror" -> reply(exchange, 200, body);
             case "/unique" -> reply(exchange, expiries.put(body, now) == null ? 201 : 303, "", "Location", "/list");
             case "/catalog" -> reply(exchange, now < readyAt ? 302 : 200, "book", "Location", "/maintenance");

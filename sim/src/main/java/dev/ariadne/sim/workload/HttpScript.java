@@ -102,7 +102,10 @@ public final class HttpScript implements Workload.Setup {
         return request("DELETE", path, "");
     }
 
-    /** Adds a request with any method. Its body may be empty. Its path begins with a slash, or with a saved URL. */
+    /**
+     * Adds a request with any method. Its body may be empty. Its path begins with a slash, or with a saved URL. Characters that a URL does not allow,
+     * such as spaces, are percent-encoded.
+     */
     public HttpScript request(String method, String path, String body) {
         builder.request(method, path, body);
         return this;

@@ -180,14 +180,19 @@ final class HttpSession implements SessionValues {
     URI uriOf(ScriptRequest request, int instance) {
         String path = placeholders().path(request.path);
         if (request.path.startsWith("/")) {
-            return URI.create(script.urlOf(instance) + path);
+            return URI.create(Urls.encode(script.urlOf(instance) + path));
         }
         URI base = Placeholders.namesIn(request.path).stream()
                 .findFirst()
                 .map(visible()::get)
                 .map(Saved::base)
                 .orElse(URI.create(script.base + "/"));
-        return script.onInstance(Redirects.resolve(base, path), instance);
+        URI uri = Urls.requestable(() -> Urls.resolve(base, path))
+                .orElseThrow(
+                        () -> request.mistake(
+                                "cannot be sent, because its saved value gives \"" + path
+                                        + "\", which is not an HTTP URL. Correct the script: a path must begin with a slash, or with a saved URL."));
+        return script.onInstance(uri, instance);
     }
 
     List<String> cookiesFor(URI uri, Supplier<CookieMode> choice, boolean isTrusted) throws IOException {

@@ -38,13 +38,17 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
                 .toList();
     }
 
+    static boolean beginsWithOne(String template) {
+        return PLACEHOLDER.matcher(template).lookingAt();
+    }
+
     String text(String template) {
         return fill(template, (offset, value) -> value);
     }
 
-    /** A saved value at the start of a path is a URL. Any other saved value is data. */
+    /** A saved value at the start of a path is a URL. Any other saved value is data. A value never completes an escape that the template begins. */
     String path(String template) {
-        return fill(template, (offset, value) -> offset == 0 ? value : percentEncode(value));
+        return fill(Urls.encodeLonePercents(template), (offset, value) -> offset == 0 ? value : percentEncode(value));
     }
 
     String header(String template) {
@@ -86,8 +90,7 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
     }
 
     private static boolean beginsLikeJson(String template) {
-        return template.matches("(?s)\\s*[\\[{\"].*")
-                && !PLACEHOLDER.matcher(template.strip()).lookingAt();
+        return template.matches("(?s)\\s*[\\[{\"].*") && !beginsWithOne(template.strip());
     }
 
     /** Outside a string, a value gets quotes unless it is valid JSON, or the template is not JSON at all. */

@@ -1,17 +1,13 @@
 package dev.ariadne.sim.workload.http;
 
-import static com.google.common.base.Verify.verify;
-
 import com.google.common.base.Ascii;
 import java.net.URI;
-import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the targets of redirects, and recognizes the kinds of pages to which they lead. */
+/** Locates the targets of redirects, and recognizes the kinds of pages to which they lead. */
 final class Redirects {
     static final Set<Integer> STATUSES = Set.of(301, 302, 303, 307, 308);
 
@@ -27,39 +23,7 @@ final class Redirects {
     private static final Pattern CREDENTIAL =
             Pattern.compile("(?i)auth(?!or(?!i[sz]))|cookie|token|secret|password|session|api[-_]?key");
 
-    /** Splits a reference into its origin, its path, its query, a number sign and its fragment. Each part may be empty. */
-    private static final Pattern PARTS = Pattern.compile("(?s)((?:\\w+:)?//[^/?#]*|)([^?#]*)([^#]*)(#?)(.*)");
-
-    private static final Pattern ILLEGAL = Pattern.compile("[\\x00-\\x20\\x7f\"#<>\\\\^`{|}]|%(?!\\p{XDigit}{2})");
-
     private Redirects() {}
-
-    /** Follows RFC 3986. {@code URI.resolve} follows its predecessor, which differs for an empty path and for surplus "..". */
-    static URI resolve(URI base, String location) {
-        String reference = escape(location);
-        if (reference.isEmpty() || reference.startsWith("?")) {
-            return URI.create(base.toString().replaceFirst(reference.isEmpty() ? "#.*" : "[?#].*", "") + reference);
-        }
-        return URI.create(base.resolve(reference).toString().replaceFirst("^(\\w+://[^/]*)(/\\.\\.?(?=/))+", "$1"));
-    }
-
-    /** Encodes the characters that browsers accept in a location, but that {@code URI} rejects. */
-    private static String escape(String location) {
-        Matcher parts = PARTS.matcher(location);
-        verify(parts.matches());
-        return parts.group(1)
-                + encode(parts.group(2)).replace("[", "%5B").replace("]", "%5D")
-                + encode(parts.group(3))
-                + parts.group(4)
-                + encode(parts.group(5));
-    }
-
-    private static String encode(String part) {
-        return ILLEGAL.matcher(part)
-                .replaceAll(found -> "%"
-                        + HexFormat.of().withUpperCase().toHexDigits((byte)
-                                found.group().charAt(0)));
-    }
 
     /** A server builds its locations from the {@code Host} header, whose name need not exist. Such a target is on the server that has responded. */
     static URI onVirtualHost(URI target, URI server, @Nullable String host) {

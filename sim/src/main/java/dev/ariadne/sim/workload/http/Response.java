@@ -59,7 +59,7 @@ record Response(
     Optional<URI> target() {
         return headers.firstValue("location")
                 .filter(any -> Redirects.STATUSES.contains(status))
-                .map(location -> Redirects.resolve(uri(), location));
+                .map(location -> Urls.resolve(uri(), location));
     }
 
     /** Returns nothing unless the body is valid JSON. Some services prefix their JSON, so that a browser cannot run it as a script. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
@@ -17,6 +18,7 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.text.StrictJson;
 import dev.ariadne.sim.workload.http.ScriptRequest.Flaw;
 import dev.ariadne.sim.workload.http.SessionValues.Saved;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -37,10 +39,15 @@ public final class ScriptBuilder {
 
     private static String checkUrl(String baseUrl) {
         checkArgument(
-                baseUrl.matches("https?://[^/\\s]+(/\\S*)?"),
-                "HttpScript.to needs a URL such as http://shop:8080, but got \"%s\".",
+                !baseUrl.contains("#") && Placeholders.namesIn(baseUrl).isEmpty(),
+                "The URL of HttpScript.to cannot have a fragment or a placeholder, but is \"%s\". Move that part to the paths of the requests.",
                 baseUrl);
-        return baseUrl.replaceFirst("/$", "");
+        return Urls.requestable(() -> URI.create(Urls.encode(baseUrl)))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "HttpScript.to needs a URL with a valid host and port, such as http://shop:8080, but got \""
+                                + baseUrl + "\"."))
+                .toString()
+                .replaceFirst("/$", "");
     }
 
     /** Returns whether the script checks its writes at the end of the run. */
@@ -68,11 +75,15 @@ public final class ScriptBuilder {
     public void request(String method, String path, String body) {
         checkArgument(
                 path.startsWith("/")
-                        || (path.startsWith("{")
+                        || (Placeholders.beginsWithOne(path)
                                 && Placeholders.BUILT_IN.stream()
                                         .noneMatch(name ->
                                                 !script.names.contains(name) && path.startsWith("{" + name + "}"))),
                 "The path of a request must begin with a slash, but is \"%s\".",
+                path);
+        checkArgument(
+                UTF_8.newEncoder().canEncode(path),
+                "The path \"%s\" contains half of a surrogate pair, which a URL cannot encode. Remove that character.",
                 path);
         checkPlaceholders(path);
         ScriptRequest request = new ScriptRequest(method, path, body);

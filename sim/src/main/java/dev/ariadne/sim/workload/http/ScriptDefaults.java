@@ -111,7 +111,7 @@ final class ScriptDefaults {
                 }
                 measured.put(REDIRECTED + index, response.isRedirected() ? 1L : 0L);
             }
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException | AssertionError e) {
             return new LinkedHashMap<>();
         }
         return measured;

@@ -108,6 +108,11 @@ final class ScriptRequest {
         return Optional.empty();
     }
 
+    /** Returns the error for a mistake of the test. An ordinary exception would count as an outage of the service. */
+    AssertionError mistake(String phrase) {
+        return new Mismatch(this + " " + phrase, evidence(), declaration).toAssertion("");
+    }
+
     Evidence evidence() {
         return Evidence.of(Kind.REQUEST, this);
     }

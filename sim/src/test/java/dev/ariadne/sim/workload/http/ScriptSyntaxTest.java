@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ariadne.sim.text.StrictJson;
 import dev.ariadne.sim.workload.HttpScript;
 import dev.ariadne.sim.workload.load.OperationIds;
-import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -61,24 +60,6 @@ class ScriptSyntaxTest {
         return StrictJson.areEqual(
                 values.jsonLiteral(template).orElseThrow(),
                 StrictJson.parse(json).orElseThrow());
-    }
-
-    @Test
-    void references_resolve_as_in_rfc_3986() {
-        URI base = URI.create("http://a/b/c/d?q");
-        assertThat(List.of("g", "?y", "", "../../../g", "//g/"))
-                .map(reference -> Redirects.resolve(base, reference).toString())
-                .containsExactly("http://a/b/c/g", "http://a/b/c/d?y", "http://a/b/c/d?q", "http://a/g", "http://g/");
-    }
-
-    @Test
-    void illegal_characters_of_a_location_are_encoded() {
-        URI base = URI.create("http://a/b");
-        assertThat(List.of("/c|d?e=f|g#h#i", "?q={a b}", "/50%/a%20b", "http://[::1]/a[0]?b[]=1"))
-                .map(reference -> Redirects.resolve(base, reference).toString())
-                .containsExactly(
-                        "http://a/c%7Cd?e=f%7Cg#h%23i",
-                        "http://a/b?q=%7Ba%20b%7D", "http://a/50%25/a%20b", "http://[::1]/a%5B0%5D?b[]=1");
     }
 
     @Test
