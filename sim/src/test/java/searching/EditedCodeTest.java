@@ -176,11 +176,10 @@ class EditedCodeTest {
     }
 
     @Test
-    void stale_regression_plan_fails_only_a_strict_test() throws IOException {
+    void stale_regression_plan_fails() throws IOException {
         compile(FIXED);
 
-        assertThat(SAMPLES.failures("regression")).isEmpty();
-        assertThat(SAMPLES.failures("regression", "strict=true").get(0))
+        assertThat(SAMPLES.failures("regression").get(0))
                 .contains("3 lines of its plan did not happen", "-Dsim.verify=");
     }
 }

@@ -15,8 +15,10 @@ import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.batch.TestParts;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
 import java.io.PrintWriter;
@@ -181,10 +183,14 @@ final class ScenarioBatches {
                 .flatMap(Stream::of)
                 .sorted()
                 .map(file -> DynamicTest.dynamicTest("plan " + file, () -> {
-                    RunReport report = Run.of(Arguments.readPlan(TOP.resolve(folder + file)), new Trace());
-                    assertThat(report.violation())
+                    Plan plan = Arguments.readPlan(TOP.resolve(folder + file));
+                    FinishedRun run = TestedSystem.of(plan.scenario()).run(plan, new Trace(), Long.MAX_VALUE);
+                    assertThat(run.report().violation())
                             .as("./ariadne replay --plan %s%s", folder, file)
                             .isNull();
+                    assertThat(plan.faults())
+                            .as("faults of %s%s that must happen", folder, file)
+                            .allMatch(line -> SavedPlans.hasHappened(line, run.sim()));
                     plans++;
                 }));
     }

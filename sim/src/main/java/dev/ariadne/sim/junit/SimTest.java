@@ -80,7 +80,7 @@ public @interface SimTest {
 
     /**
      * Resources next to the test class with the plans of runs that failed in the past. Each plan runs every time and has its own result.
-     * Unlike a seed, a plan keeps its faults when the test changes how it generates them.
+     * Unlike a seed, a plan keeps its faults when the test changes how it generates them. A plan fails if one of its faults does not happen.
      */
     String[] plans() default {};
 

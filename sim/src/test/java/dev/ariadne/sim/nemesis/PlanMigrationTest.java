@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import services.TestServers;
 
 class PlanMigrationTest {
     private static String storedText() throws IOException {
@@ -43,7 +44,7 @@ class PlanMigrationTest {
         Sim run = Simulator.play(
                 sim -> {
                     assertThat(sim.pick("size", 1, 1_000)).isEqualTo(3);
-                    sim.server("server", () -> Thread.sleep(Long.MAX_VALUE));
+                    sim.server("server", TestServers.Echo.class).readyOnPort(7000);
                     sim.run(Faults.of(FaultKind.PAUSE, FaultKind.POWER_LOSS).during(Duration.ofSeconds(4)));
                 },
                 RunSpec.replaying(plan),

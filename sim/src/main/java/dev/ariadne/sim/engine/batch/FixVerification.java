@@ -22,7 +22,6 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -31,10 +30,8 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.race.Race;
-import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Draws;
-import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,11 +48,7 @@ import java.util.stream.Stream;
  * If runs are costly, {@link VerificationSize} shortens these parts. Each part has its most promising runs first.
  */
 final class FixVerification {
-    /** The number of a plan's last lines that are moved. The same number of missed lines is moved too. */
-    private static final int LINES_MOVED = 3;
 
-    private static final int NEIGHBOURS_MAX = 40;
-    private static final int RESEEDS = 10;
     private static final int REPEATING_RUNS = 40;
 
     /** The new seeds begin here, so that they differ from those of the usual search. */
@@ -198,7 +191,7 @@ final class FixVerification {
             sim = requirePass(replay, "the brief plan passes, but fails with the whole workload");
         }
         size = VerificationSize.of(sim);
-        List<TimedFault> missed = SavedPlans.missedLines(whole, sim);
+        List<TimedFault> missed = SavedPlans.missedLines(SavedPlans.expectingAllLines(whole), sim);
         plan = SavedPlans.withAbsoluteTimes(whole, sim);
         passed.add(
                 missed.isEmpty()
@@ -207,7 +200,7 @@ final class FixVerification {
         tryNeighbours(sim, missed);
         RunResult renewed = missed.isEmpty() ? replay : run(plan);
         Sim ofRenewed = requirePass(renewed, "the renewed plan fails");
-        List<TimedFault> lost = SavedPlans.missedLines(plan, ofRenewed);
+        List<TimedFault> lost = SavedPlans.missedLines(SavedPlans.expectingAllLines(plan), ofRenewed);
         List<TimedFault> faults = Switches.otherFaults(plan);
         if (!faults.isEmpty() && lost.containsAll(faults)) {
             throw unverified(
@@ -229,15 +222,28 @@ final class FixVerification {
         passed.add((isShorter ? "a part of " : "") + "the test's usual search, whose summary is above");
         requireNoRace(batch);
         printSuccess(batch);
-
-        if (!lost.isEmpty()) {
-            System.out.println("The plan cannot be renewed, because the code has no place for this line: "
-                    + PlanText.write(lost.get(0).fault()));
-        } else if (!missed.isEmpty()) {
-            System.out.println(
-                    "Replace your copy of the plan with this one, which uses the nearest steps of the changed code: "
-                            + kept.write(plan.seed() + "-renewed", SavedPlans.of(renewed)));
+        if (!missed.isEmpty() || SavedPlans.isOfOtherVersion(named)) {
+            renew(renewed, lost);
         }
+    }
+
+    /** @param lost the lines for which the code has no place any more */
+    private void renew(RunResult renewed, List<TimedFault> lost) {
+        lost.forEach(line ->
+                System.out.println("This line of the plan can no longer happen: " + PlanText.write(line.fault())));
+        if (!lost.isEmpty() && lost.containsAll(plan.faults())) {
+            System.out.println(
+                    "The plan cannot be renewed, because it would test nothing. Remove it from the test's plans.");
+            return;
+        }
+        // These knobs describe the failure, which a later verification needs and the passing run lacks.
+        Plan saved = SavedPlans.of(renewed);
+        for (Knob knob :
+                List.of(Knob.SAVED_FINDING, Knob.SAVED_RANDOM_SEEDS, Knob.SAVED_BATCH_RUNS, Knob.SAVED_RACING_DATA)) {
+            saved = named.has(knob) ? saved.withKnob(knob, named.knob(knob)) : saved;
+        }
+        System.out.println("Replace your copy of the plan with this renewed one: "
+                + kept.write(plan.seed() + KeptPlans.RENEWED, saved));
     }
 
     private RunResult run(Plan replayed) {
@@ -353,22 +359,14 @@ final class FixVerification {
 
     private void tryNeighbours(Sim replay, List<TimedFault> missed) {
         List<TimedFault> lines = Stream.concat(
-                        missed.stream().limit(LINES_MOVED),
-                        Lists.reverse(plan.faults()).stream()
-                                .filter(line -> SavedPlans.hasHappened(line, replay))
-                                .limit(LINES_MOVED))
+                        missed.stream().limit(PlanVariants.LINES_MOVED), PlanVariants.linesToMove(plan, replay))
                 .toList();
         int runs = 0;
         for (TimedFault line : lines) {
-            long time = replay.nemesis().history().begun().stream()
-                    .filter(begun -> begun.line().equals(line))
-                    .mapToLong(FaultHistory.Begun::time)
-                    .findFirst()
-                    .orElse(line.at());
-            List<TimedFault> tried = move(line, time);
+            List<TimedFault> tried = move(line, PlanVariants.timeOf(line, replay));
             runs += tried.size();
             if (missed.contains(line) && !tried.isEmpty()) {
-                plan = replacing(line, List.of(tried.get(0)));
+                plan = PlanVariants.replacing(plan, line, List.of(tried.get(0)));
             }
         }
         if (runs > 0) {
@@ -379,13 +377,12 @@ final class FixVerification {
     /** Runs the plan with each neighbour in the place of a line, and returns the neighbours that have happened. */
     private List<TimedFault> move(TimedFault line, long time) {
         requireTime();
-        // A switch stays in the plan, because some sites exist only in a run whose plan names such a site.
-        Plan others = Switches.isSwitch(line) ? plan : replacing(line, List.of());
         Sim survey = requirePass(
-                acceptance.run(runner, RunSpec.replaying(others), () -> new Trace().withSteps()),
+                acceptance.run(
+                        runner, RunSpec.replaying(PlanVariants.forSurvey(plan, line)), () -> new Trace().withSteps()),
                 "the test fails with fewer faults than the plan has");
         List<TimedFault> neighbours = firstOf(
-                Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList(),
+                PlanVariants.neighbours(line, time, survey),
                 Part.NEIGHBOURS,
                 "neighbouring steps of the "
                         + (Switches.isSwitch(line) ? "thread switch" : "fault at " + Quantities.seconds(time)));
@@ -393,7 +390,8 @@ final class FixVerification {
         Iterator<TimedFault> inOrder = neighbours.iterator();
         runAll(
                 "2 of 6 (neighbouring steps)",
-                Lists.transform(neighbours, other -> RunSpec.replaying(replacing(line, List.of(other)))),
+                Lists.transform(
+                        neighbours, other -> RunSpec.replaying(PlanVariants.replacing(plan, line, List.of(other)))),
                 "the plan passes, but the same " + (Switches.isSwitch(line) ? "thread switch" : "fault")
                         + " at a neighbouring step fails",
                 run -> {
@@ -405,34 +403,11 @@ final class FixVerification {
         return happened;
     }
 
-    private Plan replacing(TimedFault line, List<TimedFault> replacement) {
-        List<TimedFault> lines = new ArrayList<>(plan.faults());
-        lines.remove(line);
-        lines.addAll(replacement);
-        return plan.withSortedFaults(lines);
-    }
-
-    /** The choices change at the first fault, so that the fault still finds the same state. */
     private void tryOtherChoices() {
-        long from = Switches.otherFaults(plan).stream()
-                        .mapToLong(TimedFault::at)
-                        .findFirst()
-                        .orElse(0)
-                + 1;
-        Plan random = Scheduling.parse(plan.knob(Knob.SCHEDULING)) == Scheduling.PLANNED
-                ? plan.withKnob(Knob.SCHEDULING, Scheduling.RANDOM.label())
-                : plan;
-        List<RunSpec> runs = new ArrayList<>();
-        long count = limit(Part.OTHER_DELAYS, RESEEDS, "runs with other delays and thread switches");
-        for (int salt = 1; salt <= count; salt++) {
-            runs.add(RunSpec.replaying(random.withReseeds(Stream.concat(
-                            plan.reseeds().stream().filter(earlier -> earlier.at() < from),
-                            Stream.of(new Reseed(from, salt)))
-                    .toList())));
-        }
+        long count = limit(Part.OTHER_DELAYS, PlanVariants.RESEEDS, "runs with other delays and thread switches");
         runAll(
                 "3 of 6 (other delays)",
-                runs,
+                Lists.transform(PlanVariants.reseeded(plan, count), RunSpec::replaying),
                 "the plan passes, but fails with other delays and thread switches",
                 run -> {});
         passed.add(count + " runs of the plan with other delays and thread switches");

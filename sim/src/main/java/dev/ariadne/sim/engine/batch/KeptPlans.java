@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 public final class KeptPlans {
     static final String LABEL = "Verify";
 
+    /** Ends the name of a plan that a verification has renewed. Such a plan names a finding, but has never shown it. */
+    static final String RENEWED = "-renewed";
+
     private final Runner runner;
     private final OutputFolder folder;
 
@@ -103,6 +106,7 @@ public final class KeptPlans {
                 ? folder.pathsOf(folder.test() + "." + given.seed(), ".plan")
                 : List.of();
         return paths.stream()
+                .filter(path -> !path.endsWith(RENEWED + ".plan"))
                 .map(path -> options.plan(SimOption.VERIFY, path))
                 .filter(kept -> kept.seed() == given.seed()
                         && FindingId.of(kept).isPresent()

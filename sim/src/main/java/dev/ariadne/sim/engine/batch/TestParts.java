@@ -43,6 +43,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +133,7 @@ public final class TestParts {
             plan = FaultSelection.apply("-Dsim.faults", faults, plan);
             command = command.with(SimOption.FAULTS, faults);
         }
-        replay(seed, plan, stem, command, kept.find(stem), /* isRequested= */ true);
+        replayRequested(seed, plan, stem, command, kept.find(stem));
     }
 
     private void replayFile(String file) {
@@ -142,13 +143,15 @@ public final class TestParts {
                 .filter(path -> SavedPlans.withoutSavedKnobs(options.plan(SimOption.PLAN, path))
                         .equals(SavedPlans.withoutSavedKnobs(plan)))
                 .orElse(file);
-        replay(
-                plan.seed(),
-                plan,
-                Long.toString(plan.seed()),
-                replay.with(SimOption.PLAN, file),
-                Optional.of(copy),
-                /* isRequested= */ true);
+        replayRequested(
+                plan.seed(), plan, Long.toString(plan.seed()), replay.with(SimOption.PLAN, file), Optional.of(copy));
+    }
+
+    private void replayRequested(
+            long seed, @Nullable Plan plan, String stem, ReplayLine command, Optional<String> file) {
+        replay(seed, plan, stem, command, file, run -> false);
+        file.ifPresent(path -> System.out.println(
+                "  One passing run does not show that a bug is fixed. To check that, run: " + kept.command(path)));
     }
 
     private static Plan withKnownFindingsOf(RunResult run, Plan plan) {
@@ -163,7 +166,7 @@ public final class TestParts {
     private void replayResource(String name) {
         Plan plan;
         try (InputStream in = open(name)) {
-            plan = PlanText.read(in);
+            plan = SavedPlans.expectingAllLines(PlanText.read(in));
         } catch (IOException e) {
             throw new BadSettingException(folder.test() + ": " + name + ": " + e.getMessage());
         }
@@ -173,34 +176,38 @@ public final class TestParts {
             RunSpec spec = RunSpec.replaying(plan);
             RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, spec, Trace::new))
                     .later();
-            if (acceptance.acceptsFailureOf(run)) {
-                System.out.println("warning: " + folder.test() + ": the plan " + name + " ends at an accepted finding: "
-                        + run.headline());
-                return;
-            }
             plan = withKnownFindingsOf(run, plan);
         }
-        replay(
+        String file = kept.write(stem, plan);
+        Sim sim = replay(
                 plan.seed(),
                 plan,
                 stem,
                 replay.with(SimOption.PLAN, folder.pathOf(stem + ".plan")),
-                Optional.of(kept.write(stem, plan)),
-                /* isRequested= */ false);
+                Optional.of(file),
+                acceptance::acceptsFailureOf);
+        if (SavedPlans.isOfOtherVersion(plan)) {
+            int variants = new VariantSearch(runner, options, acceptance, name)
+                    .run(SavedPlans.withAbsoluteTimes(plan, sim), sim);
+            System.out.println(folder.test() + ": " + name
+                    + " comes from another version, so its threads may run in another order. Ariadne also tried "
+                    + Quantities.count(variants, "variant") + ".");
+            System.out.println("  To renew the plan, run: " + kept.command(file));
+        }
     }
 
     /**
+     * Returns the run if it has had all lines of its plan, and has passed or has ended at an accepted finding.
+     *
      * @param file the plan with which the user can verify a fix
-     * @param isRequested false for a regression plan
      */
-    private void replay(
+    private Sim replay(
             long seed,
             @Nullable Plan plan,
             String stem,
             ReplayLine command,
             Optional<String> file,
-            boolean isRequested) {
-
+            Predicate<RunResult> isAccepted) {
         ReplayDebugger debugger = new ReplayDebugger(runner, options);
         Supplier<TracedRun> run = () -> debugger.watch(() -> TracedRun.saved(runner, seed, plan, stem));
         Warmed<TracedRun> runs = plan != null && RunSpec.replaysWithoutWarmUp(plan) && !debugger.isRequested()
@@ -214,7 +221,7 @@ public final class TestParts {
         if (result instanceof Ended) {
             SecondRun.addTo(traced, runner, options);
         }
-        if (!(result instanceof Ended ended) || result instanceof Failed) {
+        if (!(result instanceof Ended ended) || (result instanceof Failed && !isAccepted.test(result))) {
             System.out.println(FailureReport.notice(result, folder.test()));
             Diagnosis diagnosis = diagnoser.ofReplay(traced, stem, command);
             throw FailureReport.publish(
@@ -229,12 +236,11 @@ public final class TestParts {
         if (plan != null && !missed.isEmpty()) {
             // The replay has saved its own plan, which lacks the missed lines and may have replaced the given file.
             folder.write(stem + ".plan", PlanText.write(plan));
-            List<String> lines = describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan")));
-            if (isRequested || runner.rules().requiresWholePlans()) {
-                throw new SimFailure(lines, null);
-            }
-            System.out.println("warning: " + folder.test() + ": " + String.join(System.lineSeparator(), lines));
-            return;
+            throw new SimFailure(describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan"))), null);
+        }
+        if (result instanceof Failed) {
+            System.out.println(folder.test() + ": the plan ends at an accepted finding: " + result.headline());
+            return sim;
         }
         long stalls = ended.stalls();
         System.out.println(folder.test() + ": seed " + seed + " passed ("
@@ -248,10 +254,7 @@ public final class TestParts {
                 .forEach(line -> System.out.println("  " + line));
         Simulator.of(sim).alarms().verdict().questions().forEach(text -> System.out.println("  question: " + text));
         RaceList.linesOf(sim).forEach(line -> System.out.println("  " + line));
-        if (isRequested && file.isPresent()) {
-            System.out.println("  One passing run does not show that a bug is fixed. To check that, run: "
-                    + kept.command(file.get()));
-        }
+        return sim;
     }
 
     private List<String> describeMissed(List<TimedFault> missed, TracedRun run, String file) {
@@ -264,8 +267,13 @@ public final class TestParts {
         if (missed.size() > MISSED_SHOWN) {
             lines.add("  and " + (missed.size() - MISSED_SHOWN) + " more");
         }
+        if (run.result() instanceof Failed) {
+            lines.add("An accepted finding has ended the run: " + run.result().headline());
+            lines.add("Fix that finding, or remove the plan from the test until you have.");
+            return lines;
+        }
         lines.add(
-                "The code has probably changed. This command checks whether the bug is fixed, and then renews the plan:");
+                "Your code or Ariadne has probably changed. This command checks whether the bug is fixed, and then renews the plan:");
         lines.add(FailureReport.field(KeptPlans.LABEL, kept.command(file)));
         return lines;
     }

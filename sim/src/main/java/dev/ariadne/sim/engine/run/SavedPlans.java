@@ -30,17 +30,21 @@ import java.util.stream.Stream;
 
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
+    private static final String ARIADNE_VERSION = "0.8.0";
+
     private SavedPlans() {}
 
     /** Returns the plan of a run, as it is written to a file. */
     public static Plan of(RunResult run) {
         if (!(run instanceof Ended ended)) {
             return Objects.requireNonNullElseGet(
-                    run.given(), () -> RunSpec.ofSeed(run.seed()).asPlan());
+                            run.given(), () -> RunSpec.ofSeed(run.seed()).asPlan())
+                    .withKnob(Knob.SAVED_VERSION, ARIADNE_VERSION);
         }
         Sim sim = ended.sim();
         TreeMap<String, String> knobs =
                 new TreeMap<>(withoutSavedKnobs(Simulator.of(sim).plan()).knobs());
+        knobs.put(Knob.SAVED_VERSION.label, ARIADNE_VERSION);
         int methods = 0;
         for (String method : Simulator.of(sim).schedule().lines().methodsToSave()) {
             knobs.put(Knob.SAVED_LINES.named(String.format(Locale.ROOT, "%05d", ++methods)), method);
@@ -115,6 +119,16 @@ public final class SavedPlans {
         return space.timing().window() >= Long.parseLong(earlier.get(0))
                 && space.timing().outageLimit() >= Long.parseLong(earlier.get(1))
                 && permissionsOf(space).containsAll(earlier.subList(2, earlier.size()));
+    }
+
+    /** Returns whether a plan is handwritten, or another version of Ariadne has saved it. */
+    public static boolean isOfOtherVersion(Plan plan) {
+        return !plan.knob(Knob.SAVED_VERSION).equals(ARIADNE_VERSION);
+    }
+
+    /** Returns a plan for which {@link #missedLines} excuses only the lines that the plan itself lists as unused. */
+    public static Plan expectingAllLines(Plan plan) {
+        return plan.has(Knob.SAVED_UNUSED) ? plan : plan.withKnob(Knob.SAVED_UNUSED, "none");
     }
 
     public static Plan withoutSavedKnobs(Plan plan) {

@@ -11,10 +11,8 @@ import dev.ariadne.sim.option.SimOption;
  * @param policy decides the verdicts, until a run of the test changes it
  * @param variesHalfOfRuns whether the search varies the runs of all its sources, instead of adding a few varied runs
  * @param comparesWarmUpAfterBoot whether the first run of a costly test must equal its repetition if their boots were equal
- * @param requiresWholePlans whether a regression plan fails if some of its lines do not happen
  */
-public record TestRules(
-        Policy policy, boolean variesHalfOfRuns, boolean comparesWarmUpAfterBoot, boolean requiresWholePlans) {
+public record TestRules(Policy policy, boolean variesHalfOfRuns, boolean comparesWarmUpAfterBoot) {
     public static final TestRules DEFAULT = of(/* isStrict= */ false);
 
     /** @param isDeclaredStrict the value in the test's annotation, which the option replaces */
@@ -24,6 +22,6 @@ public record TestRules(
 
     private static TestRules of(boolean isStrict) {
         Policy lenient = Policy.of(new KnownFindings(ImmutableMap.of()));
-        return new TestRules(isStrict ? lenient.with(Policy.Mode.STRICT) : lenient, isStrict, isStrict, isStrict);
+        return new TestRules(isStrict ? lenient.with(Policy.Mode.STRICT) : lenient, isStrict, isStrict);
     }
 }
