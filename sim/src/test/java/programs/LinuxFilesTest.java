@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The files of a machine behave like those of a small Linux host. */
 class LinuxFilesTest {
@@ -294,6 +295,30 @@ class LinuxFilesTest {
             whole.put(12_000, (byte) 8);
             seen.add("stored");
             Thread.sleep(2_000);
+        }
+    }
+
+    @SimTest(seeds = 2)
+    void exactly_one_thread_claims_a_file_by_moving_it(Sim sim) {
+        sim.client("workers", () -> {
+            for (int i = 0; i < 100; i++) {
+                Path job = Files.writeString(Path.of("job"), "job " + i);
+                Path first = Files.writeString(Path.of("first"), "old");
+                Path second = Files.writeString(Path.of("second"), "old");
+                AtomicInteger claims = new AtomicInteger();
+                Concurrently.run(() -> claim(job, first, claims), () -> claim(job, second, claims));
+                assertThat(claims).hasValue(1);
+            }
+        });
+        sim.run();
+    }
+
+    private static void claim(Path job, Path own, AtomicInteger claims) throws IOException {
+        try {
+            Files.move(job, own, StandardCopyOption.REPLACE_EXISTING);
+            claims.incrementAndGet();
+        } catch (NoSuchFileException e) {
+            assertThat(job).as("the other thread has the file").doesNotExist();
         }
     }
 }

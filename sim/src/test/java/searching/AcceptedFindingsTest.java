@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 
 /** Uses a test as a gate: known findings leave it green, and any other finding turns it red. */
 @Tag("live")
@@ -267,5 +270,38 @@ class AcceptedFindingsTest {
                 .singleElement()
                 .asString()
                 .startsWith("The fix is not verified: the time ran out");
+    }
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class Regression {
+        @SimTest(seeds = 3)
+        void fails_with_seed_two(Sim sim) {
+            assertThat(sim.call(() -> "seed " + sim.seed())).isNotEqualTo("seed 2");
+        }
+    }
+
+    @Test
+    void accepting_the_flaky_tests_of_a_build_does_not_hide_a_finding(@TempDir Path project) {
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClass(Regression.class))
+                .configurationParameters(Map.of(
+                        "launched",
+                        "true",
+                        "sim.all",
+                        "true",
+                        "sim.plainJvm",
+                        "false",
+                        "sim.accept",
+                        "true",
+                        "sim.shrink",
+                        "0",
+                        "sim.top",
+                        project.toString()));
+
+        assertThat(Launches.execute(request))
+                .singleElement()
+                .asString()
+                .startsWith("FAILED")
+                .contains("seed 2");
     }
 }

@@ -19,6 +19,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +41,8 @@ class CostlySearchTest {
 
     /** This property has the CPU time at which the job began. Because of its prefix, a new value does not invalidate the saved progress. */
     private static final String START = "user.job.start";
+
+    private static final String IS_FIXED = "costly.fixed";
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
@@ -71,6 +74,58 @@ class CostlySearchTest {
                 new DataOutputStream(socket.getOutputStream()).writeUTF(text);
                 var unused = new DataInputStream(socket.getInputStream()).readByte();
             }
+        }
+
+        private static Machine partner(Sim sim, int bootWork) {
+            return sim.server("partner", () -> {
+                        work(bootWork);
+                        System.out.println("started");
+                        serve(id -> {});
+                    })
+                    .readyOnPort(80);
+        }
+
+        /** The server writes no file, so only its kills can happen. */
+        @SimTest(seeds = 8)
+        void can_only_be_killed(Sim sim) {
+            partner(sim, 5_000_000);
+            sim.workload("app", id -> call("partner", id)).threads(1);
+            sim.run(Faults.of(FaultKind.KILL, FaultKind.SYNC_FAILURE).during(Duration.ofSeconds(3)));
+        }
+
+        @SimTest(seeds = 8, reachAll = true)
+        void must_restart(Sim sim) {
+            Machine partner = partner(sim, 5_000_000);
+            sim.workload("app", id -> call("partner", id)).threads(1);
+            sim.run(Faults.of(FaultKind.KILL, FaultKind.RESET).during(Duration.ofSeconds(3)));
+            sim.sometimes(
+                    "a restart", partner.log().lines().filter("started"::equals).count() > 1);
+        }
+
+        /** The seeds cycle through twelve settings. The first setting is costly and has a bug, and only the last one rolls the log over. */
+        @SimTest(seeds = 12, reachAll = true)
+        void rolls_over_in_the_last_seed(Sim sim) {
+            long setting = (sim.seed() - 1) % 12;
+            partner(sim, setting == 0 ? 5_000_000 : 0);
+            sim.at("CostlySearchTest.java:" + lineOfRollover(), machine -> machine.pause(Duration.ofMillis(10)));
+            sim.client("app", () -> {
+                call("partner", "hello");
+                if (setting == 11) {
+                    rollOver();
+                }
+            });
+            sim.run();
+            sim.sometimes("a rollover", setting == 11);
+            assertThat(setting != 0 || Boolean.getBoolean(IS_FIXED)).isTrue();
+        }
+
+        /** Returns the number of the line that writes the file below. */
+        private static int lineOfRollover() {
+            return new Throwable().getStackTrace()[0].getLineNumber() + 4;
+        }
+
+        private static void rollOver() throws IOException {
+            Files.writeString(Path.of("log.1"), "entries");
         }
 
         private static List<String> shop(Sim sim, int bootWork, Faults faults) {
@@ -227,6 +282,7 @@ class CostlySearchTest {
     void clearProperties() {
         System.clearProperty(RUNS);
         System.clearProperty(START);
+        System.clearProperty(IS_FIXED);
     }
 
     @Test
@@ -279,5 +335,27 @@ class CostlySearchTest {
             assertThat(LAUNCHES.report("reaches_too_little", "progress=" + folder))
                     .contains("did not reach everything");
         }
+    }
+
+    @Test
+    void job_that_has_time_for_one_seed_injects_a_fault() {
+        assertThat(LAUNCHES.failures("can_only_be_killed", "time=1s", "dense=false"))
+                .isEmpty();
+    }
+
+    @Test
+    void smallest_sweep_reaches_a_restart() {
+        assertThat(LAUNCHES.failures("must_restart", "dense=false")).isEmpty();
+    }
+
+    @Test
+    void fix_is_verified_although_only_a_late_seed_reaches_a_scripted_line() {
+        String report = LAUNCHES.report("rolls_over_in_the_last_seed", "failures=1", "shrink=0");
+        String plan = Launches.find("-Dsim.verify=(\\S+\\.plan)", report);
+
+        System.setProperty(IS_FIXED, "true");
+
+        assertThat(LAUNCHES.failures("rolls_over_in_the_last_seed", "verify=" + plan))
+                .isEmpty();
     }
 }

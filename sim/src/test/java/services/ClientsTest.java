@@ -10,7 +10,13 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.workload.Workload;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,5 +183,27 @@ class ClientsTest {
         sim.after(ofSeconds(1), () -> isDue[0] = true);
         sim.await("the third call", ofSeconds(5), () -> isDue[0] && sim.call(() -> ++calls[0]) == 3);
         assertThat(sim.world().now()).isBetween(1_200_000_000L, 1_300_000_000L);
+    }
+
+    @SimTest(seeds = 4)
+    void first_operations_may_be_rejected_while_the_server_warms_up(Sim sim) {
+        sim.server("echo", Echo.class); // counts as ready two seconds before it listens
+        Workload load = sim.workload("app", id -> ping("echo")).threads(1).expecting(IOException.class);
+        sim.run(Faults.of(FaultKind.KILL).during(ofSeconds(10)));
+        assertThat(load.acknowledged()).isNotEmpty();
+    }
+
+    @SimTest(seeds = 10, strict = true)
+    void strict_test_without_holds_measures_exact_times(Sim sim) {
+        sim.holdThreads(Duration.ZERO);
+        sim.client("app", () -> {
+            assertThat(Instant.now().toString()).startsWith("2026-01-01");
+            long start = System.nanoTime();
+            for (int i = 0; i < 10; i++) {
+                Thread.sleep(100);
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - start).toMillis()).isEqualTo(1_000);
+        });
+        sim.run();
     }
 }

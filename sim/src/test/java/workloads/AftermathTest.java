@@ -8,6 +8,8 @@ import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.PassedFinding;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -17,7 +19,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
@@ -344,5 +349,39 @@ class AftermathTest {
                 .singleElement()
                 .asString()
                 .contains("a race after 500", "hit no machine or link that app depends on");
+    }
+
+    /** The Javadoc of the executor names an exception as a way to end the repetition. */
+    @SimTest(seeds = 6, strict = true, sweep = false)
+    void periodic_probe_may_cancel_itself_after_an_outage(Sim sim) {
+        Machine server = sim.server("server", Echo.class);
+        sim.server("prober", () -> {
+            Runnable probe = () -> {
+                if (isEchoUp()) {
+                    throw new CancellationException("the server has returned");
+                }
+            };
+            ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+            while (true) {
+                Thread.sleep(500);
+                if (!isEchoUp()) {
+                    Future<?> probing = timer.scheduleWithFixedDelay(probe, 1, 1, TimeUnit.SECONDS);
+                    while (!probing.isDone()) {
+                        Thread.sleep(500);
+                    }
+                }
+            }
+        });
+        sim.workload("app", id -> Echo.once(id, 500)).threads(1);
+        sim.run(Faults.of(FaultKind.KILL).on(server).during(ofSeconds(10)));
+    }
+
+    private static boolean isEchoUp() {
+        try {
+            Echo.once("ping", 500);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

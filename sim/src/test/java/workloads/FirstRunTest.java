@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -437,5 +438,34 @@ class FirstRunTest {
     @Test
     void stock_that_the_learning_uses_up_is_named_as_the_cause() {
         assertThat(SAMPLES.report("small_stock", "shrink=0")).contains("If it has used up a stock or a quota");
+    }
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class Configured {
+        static final String STATUS = "configured.status";
+
+        @SimTest(seeds = 2)
+        void saves_jobs(Sim sim) {
+            String status = System.getProperty(STATUS);
+            Map<String, Map<String, String>> rows = new ConcurrentSkipListMap<>();
+            sim.workload("app", id -> rows.put(id, Map.of("name", id, "status", status)))
+                    .threads(1)
+                    .checkingEffects()
+                    .observing(() -> List.of(Table.of("job", List.copyOf(rows.values()))));
+            sim.run();
+        }
+    }
+
+    @Test
+    void later_job_may_have_other_effects_because_of_a_property() {
+        try {
+            for (String status : List.of("NEW", "QUEUED")) {
+                System.setProperty(Configured.STATUS, status);
+                assertThat(new Launches(Configured.class).failures("saves_jobs"))
+                        .isEmpty();
+            }
+        } finally {
+            System.clearProperty(Configured.STATUS);
+        }
     }
 }

@@ -2,10 +2,12 @@ package dev.ariadne.kvstore.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.Command.OpenSession;
+import dev.ariadne.kvstore.command.KvOperation.Delete;
 import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvOperation.Watch;
@@ -227,5 +229,77 @@ class RequestPathTest extends KvNodeFixture {
                     : reply.completeOnTimeout(new KvReply.Done(request.id(), result), millis, TimeUnit.MILLISECONDS);
         };
         return new AsyncKvClient(BlockingKvClient.patient(List.of(NodeId.of(1))), calls, concurrency);
+    }
+
+    @Test
+    void burst_outlasts_an_outage_that_is_shorter_than_its_deadline() throws Exception {
+        start(config(1, cluster.subList(0, 1)));
+        eventually("the node is ready", () -> ask(1, "GET", "/ready", "").startsWith("200"));
+        long end = System.nanoTime() + 11 * SECOND / 10;
+        HttpCalls calls = new HttpCalls(
+                node -> System.nanoTime() - end < 0 ? null : servers().get(node));
+        try (AsyncKvClient client = new AsyncKvClient(patient(), new BatchingCalls(calls))) {
+            var burst = Stream.generate(() -> client.execute(PUT, Duration.ofSeconds(2)))
+                    .limit(300)
+                    .toList();
+            assertThat(burst).map(CompletableFuture::join).hasOnlyElementsOfType(Outcome.Done.class);
+        }
+    }
+
+    @Test
+    void thread_that_is_already_interrupted_can_still_release_its_key() throws Exception {
+        start(config(1, cluster.subList(0, 1)));
+        resultOf(new BlockingKvClient(patient(), HttpCalls.to(servers())).execute(PUT));
+        BlockingKvClient client = new BlockingKvClient(patient(), new BatchingCalls(HttpCalls.to(servers())));
+
+        Thread.currentThread().interrupt();
+
+        assertThat(resultOf(client.execute(new Delete(PUT.key())))).isEqualTo(new Result.Deleted(true));
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void watch_omits_the_changes_up_to_a_revision_that_is_not_reached_yet() throws Exception {
+        start(config(1, cluster.subList(0, 1)));
+        Thread.sleep(5_000); // a new leader's own entries also have revisions
+        try (AsyncKvClient client = new AsyncKvClient(patient(), HttpCalls.to(servers()))) {
+            long first = put(client);
+            var watch = client.execute(new Watch(PUT.key(), first + 1, 9, 10 * SECOND));
+            Thread.sleep(5_000);
+
+            assertThat(put(client)).isEqualTo(first + 1);
+            long third = put(client);
+
+            assertThat(((Result.Changes) resultOf(watch.join())).changes())
+                    .map(change -> change.revision())
+                    .containsExactly(third);
+        }
+    }
+
+    @Test
+    void watch_lasts_for_its_whole_wait_while_other_keys_replace_the_retained_changes() throws Exception {
+        ServerConfig retainsFour = new ServerConfig(10_000, 10_000, 4, 55 * SECOND, SECOND, 1 << 20);
+        start(new KvNodeConfig(1, cluster.get(0), cluster.subList(0, 1), false, ANY_PORT, data(1), raft, retainsFour));
+        try (AsyncKvClient client = new AsyncKvClient(patient(), new BatchingCalls(HttpCalls.to(servers())))) {
+            var watch = client.execute(new Watch(PUT.key(), put(client), 9, 10 * SECOND));
+            long start = System.nanoTime();
+            while (!watch.isDone()) {
+                Thread.sleep(100);
+                client.execute(new Put(Bytes.utf8("other"), PUT.value())).join();
+            }
+
+            assertThat(((Result.Changes) resultOf(watch.join())).changes()).isEmpty();
+            assertThat(System.nanoTime() - start).isCloseTo(10 * SECOND, within(SECOND / 2));
+        }
+    }
+
+    /** Returns the revision of the write. */
+    private static long put(AsyncKvClient client) {
+        return ((Result.Written) resultOf(client.execute(PUT).join())).revision();
+    }
+
+    private static Result resultOf(Outcome outcome) {
+        assertThat(outcome).isInstanceOf(Outcome.Done.class);
+        return ((Outcome.Done) outcome).result();
     }
 }
