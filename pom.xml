@@ -73,6 +73,7 @@
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <clojure.version>1.12.7</clojure.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <errorprone.version>2.42.0</errorprone.version> <!-- Later versions need JDK 21. -->
     <gson.version>2.14.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>

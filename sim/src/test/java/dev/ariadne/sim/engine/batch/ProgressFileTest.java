@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.search.SweepProgress;
 import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.nemesis.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,13 @@ class ProgressFileTest {
     Path folder;
 
     private ProgressFile fileOf(String scope) {
+        return fileOf(folder, "CartTest.adds", scope);
+    }
+
+    private static ProgressFile fileOf(Path folder, String test, String scope) {
         Options options =
                 new Options(name -> Optional.of(folder.toString()).filter(any -> name.equals("sim.progress")));
-        return Objects.requireNonNull(ProgressFile.of(options, "CartTest.adds", scope));
+        return Objects.requireNonNull(ProgressFile.of(options, test, scope));
     }
 
     @Test
@@ -44,5 +49,27 @@ class ProgressFileTest {
 
         assertThat(old).doesNotExist();
         assertThat(file.read()).isNotEmpty();
+    }
+
+    /** Version 0.7.0 wrote the file in two jobs of the template. The first job passed, and the second one failed in seed 9. */
+    @Test
+    void file_of_version_07_opens_whole() {
+        List<String> lines = fileOf(
+                        Path.of("src/test/resources/progress").toAbsolutePath(),
+                        "NoteServerTest.acknowledged_notes_survive_faults",
+                        "notes")
+                .read();
+        SweepProgress progress = new SweepProgress(lines);
+
+        assertThat(SweepProgress.isIntact(lines)).isTrue();
+        assertThat(progress.isResumed()).isTrue();
+        assertThat(progress.usedSeeds()).isEqualTo(16);
+        assertThat(progress.findings()).map(Plan::seed).containsExactly(9L);
+
+        progress.keepCoverage();
+        assertThat(progress.text().lines())
+                .containsAll(lines.stream()
+                        .filter(line -> !line.matches("(checksum|row finding|row used-seeds) .*"))
+                        .toList());
     }
 }
