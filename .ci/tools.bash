@@ -8,6 +8,9 @@ version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$home/pom.xml")
 bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 mvn=(mvn -q -B -ntp)
 
+# The checkout whose template, examples and manual the checks follow. .ci/compatibility/programs selects an earlier release.
+examples=${ARIADNE_EXAMPLES:-$home}
+
 # The builds are too short for the optimizing compiler and a concurrent garbage collector to pay off.
 [[ ${MAVEN_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-} == *+Use*GC* ]] ||
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:MetaspaceSize=256m ${MAVEN_OPTS:-}"
@@ -62,6 +65,12 @@ install_libraries() {
 use_libraries() {
   install_libraries
   mvn+=("-Dmaven.repo.local=$ARIADNE_REPOSITORY")
+}
+
+# Copies the template and the examples into $work/ariadne, where the manual's commands expect them.
+copy_examples() {
+  mkdir "$work/ariadne"
+  tar -C "$examples" --exclude=target -c template scenarios/examples | tar -x -C "$work/ariadne"
 }
 
 # from_conda FOLDER PACKAGE...: installs packages from conda-forge into $work/FOLDER.

@@ -172,7 +172,6 @@ class DocumentedBlocksTest {
                     raft.md | cp -r | .ci/checks/template
                     raft.md | mvn -q compile | by hand
                     raft.md |  | RaftPageTest
-                    releasing.md | .ci/compatibility | .ci/run
                     releasing.md | .ci/release/publish | .ci/release/check
                     releasing.md | .ci/site/pictures | by hand
                     releasing.md | .ci/ | .ci/nightly
