@@ -10,7 +10,7 @@
  *       first failed request or at its race, so few orders suffice, and no later request can erase the evidence.
  *   <li>{@code CommonData} checks that one such trial for each operation adds up to the changes of the shared rows and to the rows without an owner.
  *   <li>{@code ClientView} compares the responses and the final reads of each operation with those of the trials that have its rows. {@code
- *       ResponseLearner} records them after all other learning, so that the timing of older plans does not change.
+ *       ResponseLearner} records them after all other learning.
  * </ol>
  *
  * <p>A second run with the same requests could not replace the trials, because it cannot know whether a failed request took effect. "Exactly once"

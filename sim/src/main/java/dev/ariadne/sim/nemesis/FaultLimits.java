@@ -33,7 +33,7 @@ public record FaultLimits(
         long driftMaxPpm,
         List<String> targets,
         boolean inOrder) {
-    /** The default kinds of faults. This list must not change, because that would change the runs of saved seeds. */
+    /** The default kinds of faults. */
     private static final List<FaultKind> USUAL = Stream.of(FaultKind.values())
             .filter(kind -> !kind.damages() && kind != FaultKind.WALL_CLOCK)
             .filter(kind -> kind.compareTo(FaultKind.CRASH_IN_RECOVERY) <= 0)

@@ -56,7 +56,7 @@ import org.objectweb.asm.Opcodes;
  * <p>A class belongs here only if each run creates its own instances. A cache in an object that runs share would make their steps differ.
  */
 public final class JdkSteps implements ClassFileTransformer {
-    /** These classes have a step before each write. Saved plans with {@code interleaveFields} depend on exactly these steps. */
+    /** These classes have a step before each write. */
     private static final List<Class<?>> COLLECTIONS = List.of(
             ArrayList.class,
             LinkedList.class,
