@@ -1,5 +1,6 @@
 package workloads;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -367,9 +368,16 @@ class HttpSessionTest {
         sim.run();
     }
 
+    static void loginThatExpiresAfterAFault(Sim sim) {
+        Machine one = start(sim, script().post("/login", "me").once().post("/orders", "{}"));
+        sim.world().schedule(ofSeconds(1).toNanos(), () -> one.pause(ofMillis(10)));
+        sim.run();
+    }
+
     @Test
     void write_that_ends_on_a_login_page_is_wrong() {
-        for (String method : List.of("withoutLogin", "loginThatExpires", "forgottenSession")) {
+        for (String method :
+                List.of("withoutLogin", "loginThatExpires", "loginThatExpiresAfterAFault", "forgottenSession")) {
             Sim run = RUNS.seed(method, 1);
             assertThat(Runs.describe(run)).as(method).contains("AssertionError", "That is a login page", "asLogin()");
         }

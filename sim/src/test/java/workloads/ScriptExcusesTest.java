@@ -121,6 +121,15 @@ class ScriptExcusesTest {
         assertThat(runWithRestart(sim, "PUT", put().get("/keys/{id}"))).contains(" 404");
     }
 
+    static void restartBeforeEventualRead(Sim sim) {
+        runWithRestart(sim, "PUT", put().get("/keys/{id}").eventually());
+    }
+
+    @Test
+    void eventual_read_must_succeed_even_after_a_restart() {
+        assertThat(RUNS.failure("restartBeforeEventualRead")).contains("If a restart may erase this data, list 404");
+    }
+
     @SimTest(seeds = 1, strict = true)
     void restart_explains_a_login_page(Sim sim) {
         assertThat(runWithRestart(sim, "PUT", put().post("/keys/{id}", ""))).contains("GET /login");
@@ -140,6 +149,23 @@ class ScriptExcusesTest {
     @Test
     void truncated_body_without_a_crash_is_wrong() {
         assertThat(RUNS.failure("truncatedWithoutCrash")).contains("not valid JSON");
+    }
+
+    /** Every operation takes longer than the margin for a delay. */
+    static void laggingAfterAFault(Sim sim) {
+        Machine memory = sim.server("memory", Memory.class).readyOnPort(80);
+        sim.after(ofSeconds(1), () -> memory.pause(ofMillis(10)));
+        HttpScript script = script();
+        for (int i = 0; i < 6; i++) {
+            script.get("/status");
+        }
+        load(sim, script.put("/keys/lagging/{id}", "").get("/keys/lagging/{id}"));
+        sim.run();
+    }
+
+    @Test
+    void earlier_fault_does_not_explain_a_missing_write() {
+        assertThat(RUNS.failure("laggingAfterAFault")).contains("AssertionError", "add eventually()");
     }
 
     static void laggingWithEffects(Sim sim) {

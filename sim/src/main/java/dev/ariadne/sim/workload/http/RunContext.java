@@ -5,7 +5,6 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.load.Load;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param load is null if the test has opened the script itself. Nothing is known then, so a fault or a restart can have happened at any time.
  */
 record RunContext(@Nullable Load load) {
-    /** Data that is missing this soon after the start of its operation cannot have expired. */
-    private static final long EXPIRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
-
     /** @param startsAndExits counts how often the processes of all machines have started and ended */
     record Moment(long time, long startsAndExits) {}
 
@@ -49,22 +45,10 @@ record RunContext(@Nullable Load load) {
         return load == null || startsAndExits() != start.startsAndExits;
     }
 
-    /** Returns whether a fault may have delayed an operation, or may have moved a clock. */
-    boolean mayHaveExpiredSince(Moment start) {
-        return (now() - start.time >= EXPIRY_NANOS_MIN && mayHaveHadFault())
-                || hasBegunSince(start, RunContext::movesClock);
-    }
-
     boolean hasBegunSince(Moment start, Predicate<Fault> isRelevant) {
         return load != null
                 && SimThread.simulate(() -> load.harness().faults().begun().stream()
                         .anyMatch(each -> each.time() >= start.time && isRelevant.test(each.fault())));
-    }
-
-    private static boolean movesClock(Fault fault) {
-        return fault instanceof Fault.AdvanceDate
-                || fault instanceof Fault.SetClock
-                || fault instanceof Fault.SkipClock;
     }
 
     private long startsAndExits() {

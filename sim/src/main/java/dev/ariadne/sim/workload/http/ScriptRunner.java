@@ -41,6 +41,7 @@ public final class ScriptRunner {
 
     final Script script;
     private final RunContext context;
+    private final Excuses excuses;
     private final SharedSession shared;
     private final Map<String, Progress> operations = new LinkedHashMap<>();
 
@@ -95,6 +96,7 @@ public final class ScriptRunner {
         script.checkComplete();
         this.script = script;
         this.context = context;
+        excuses = new Excuses(context);
         shared = new SharedSession(script, context, checksEffects);
         try {
             shared.setUp();
@@ -251,13 +253,18 @@ public final class ScriptRunner {
      * request is not part of the evidence.
      */
     IOException failureOf(ScriptRequest request, Response response) {
+        return failureOf(request, response, response.toString());
+    }
+
+    private IOException failureOf(ScriptRequest request, Response response, String text) {
         Evidence evidence = script.isDurable || shared.checksEffects
                 ? Evidence.of(Kind.STATUS, response.status())
                 : request.evidenceOf(response);
-        return evidence.attachTo(new IOException(response.toString()));
+        return evidence.attachTo(new IOException(text));
     }
 
     private void succeeded(ScriptRequest request, Response response, Progress progress) {
+        excuses.succeeded(progress.next, progress.start);
         progress.isPending = false;
         if (request.isWrite()) {
             progress.write = response;
@@ -275,8 +282,10 @@ public final class ScriptRunner {
     /** Throws the assertion if a response is wrong. Otherwise returns the exception of an ordinary failure. */
     private IOException rejected(
             ScriptRequest request, Response response, Mismatch mismatch, Progress progress, boolean isRepeated) {
+        String text = response.toString();
         if (response.diversion() != null) { // a login page, because any other diversion is an outage
-            if (request.isWrite() && !mayHaveLostSession(progress)) {
+            if (request.isWrite()
+                    && !excuses.mayHaveLostSession(progress.next, progress.start, progress.write != null)) {
                 throw mismatch.toAssertion("");
             }
         } else if (!request.statuses.isEmpty() || request.accepts(response.status())) {
@@ -297,10 +306,11 @@ public final class ScriptRunner {
             } else if (!request.isWrite() && !isExplained) {
                 return pending(response, loss, progress);
             }
+            text = loss.text() + remedyForMissingWrite(request, response);
         }
         progress.isPending = false;
         progress.mustStartOver = true; // for example, a restart has ended the session of a login
-        return failureOf(request, response);
+        return failureOf(request, response, text);
     }
 
     private static String remedyForMissingWrite(ScriptRequest request, Response response) {
@@ -313,14 +323,7 @@ public final class ScriptRunner {
 
     private boolean mayHaveLostData(Progress progress) {
         return context.mayHaveRestartedSince(progress.start)
-                || (!progress.isPending && context.mayHaveExpiredSince(progress.start));
-    }
-
-    /** Until a write has shown that the session is valid, any earlier fault may have ended that session or made it unreadable. */
-    private boolean mayHaveLostSession(Progress progress) {
-        return mayHaveLostData(progress)
-                || context.hasBegunSince(progress.start, fault -> true)
-                || (progress.write == null && context.mayHaveHadFault());
+                || (!progress.isPending && excuses.mayHaveExpired(progress.next, progress.start));
     }
 
     /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */
@@ -343,8 +346,13 @@ public final class ScriptRunner {
             progress.isPending = true;
             progress.pendingSince = now();
         } else if (now() - progress.pendingSince >= context.patience().toNanos()) {
-            throw mismatch.toAssertion(
-                    " The response was still wrong after " + context.patience().toSeconds() + " s without faults.");
+            boolean mayBeVolatile =
+                    !script.isDurable && response.isNotFound() && context.mayHaveRestartedSince(progress.start);
+            throw mismatch.toAssertion(" The response was still wrong after "
+                    + context.patience().toSeconds() + " s without faults."
+                    + (mayBeVolatile
+                            ? " If a restart may erase this data, list " + response.status() + " in expectStatus."
+                            : ""));
         }
         return mismatch.evidence().attachTo(new IOException(response.toString()));
     }
