@@ -1,7 +1,5 @@
 package dev.ariadne.scenarios.cli.check;
 
-import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
-
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.search.Engine;
@@ -11,7 +9,8 @@ import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -25,9 +24,8 @@ final class CheckProgress implements AutoCloseable {
 
     private final String file;
     private final ProgressLine line;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final AtomicInteger judged = new AtomicInteger();
-    private final Thread teller = new Thread(this::tell, "progress");
+    private final AtomicInteger checked = new AtomicInteger();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private volatile String stage = "reading";
     private volatile int partitions;
 
@@ -37,8 +35,7 @@ final class CheckProgress implements AutoCloseable {
     CheckProgress(String file, PrintWriter out) {
         this.file = file;
         line = new ProgressLine(0, out);
-        teller.setDaemon(true);
-        teller.start();
+        var unused = timer.scheduleWithFixedDelay(this::show, FIRST_MILLIS, NEXT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -46,31 +43,25 @@ final class CheckProgress implements AutoCloseable {
      * made.
      */
     Engine counted(String name, Engine engine, int total) {
-        judged.set(0);
+        checked.set(0);
         partitions = total;
         stage = name;
         return new Engine() {
             @Override
             public <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {
                 ObjectVerdict verdict = engine.check(model, operations, limits);
-                judged.incrementAndGet();
+                checked.incrementAndGet();
                 return verdict;
             }
         };
     }
 
-    private void tell() {
-        for (long wait = FIRST_MILLIS; !awaitUninterruptibly(closed, wait, TimeUnit.MILLISECONDS); wait = NEXT_MILLIS) {
-            show();
-        }
-    }
-
     private synchronized void show() {
-        if (closed.getCount() == 0 || !line.isDue()) {
+        if (timer.isShutdown() || !line.isDue()) {
             return;
         }
         String done =
-                partitions == 0 ? "" : String.format(Locale.ROOT, ", %,d of %,d partitions", judged.get(), partitions);
+                partitions == 0 ? "" : String.format(Locale.ROOT, ", %,d of %,d partitions", checked.get(), partitions);
         line.show(String.format(Locale.ROOT, "%s: %s%s, %.0f s", file, stage, done, line.seconds()));
         shown = true;
     }
@@ -78,7 +69,7 @@ final class CheckProgress implements AutoCloseable {
     /** Erases the progress line and stops printing. */
     @Override
     public synchronized void close() {
-        closed.countDown();
+        timer.shutdown();
         if (shown) {
             line.clear();
         }
