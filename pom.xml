@@ -74,6 +74,7 @@
     <assertj.version>3.27.7</assertj.version>
     <clojure.version>1.12.7</clojure.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <errorprone.version>2.42.0</errorprone.version> <!-- Later versions need JDK 21. -->
     <gson.version>2.14.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -120,6 +121,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -255,9 +261,14 @@
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
-      <!-- The modules that run the simulator's plain classes need Gson. Its jar contains a relocated copy, so users do not inherit it. -->
+      <!-- The modules that run the plain classes of the simulator or the checker need Gson and Commons IO. Their jars contain relocated copies, so users inherit neither. -->
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -328,7 +339,7 @@
           <version>3.11.0</version>
         </plugin>
         <plugin>
-          <!-- The simulator shares a class path with the programs that it runs, so its jars contain relocated copies of their libraries. -->
+          <!-- The simulator and the checker share a class path with the programs under test, so their jars contain relocated copies of their libraries. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
@@ -348,6 +359,7 @@
                     <include>com.google.code.gson:gson</include>
                     <include>com.google.guava:guava</include>
                     <include>com.google.guava:failureaccess</include>
+                    <include>commons-io:commons-io</include>
                   </includes>
                 </artifactSet>
                 <relocations>
@@ -360,6 +372,10 @@
                     <shadedPattern>${module.name}.shaded.gson</shadedPattern>
                   </relocation>
                   <relocation>
+                    <pattern>org.apache.commons.io</pattern>
+                    <shadedPattern>${module.name}.shaded.commonsio</shadedPattern>
+                  </relocation>
+                  <relocation>
                     <pattern>org.objectweb.asm</pattern>
                     <shadedPattern>dev.ariadne.sim.agent.shaded.asm</shadedPattern>
                   </relocation>
@@ -367,6 +383,13 @@
                 <filters>
                   <filter>
                     <artifact>com.google.*:*</artifact>
+                    <excludes>
+                      <exclude>META-INF/**</exclude>
+                      <exclude>**/package-info.class</exclude>
+                    </excludes>
+                  </filter>
+                  <filter>
+                    <artifact>commons-io:*</artifact>
                     <excludes>
                       <exclude>META-INF/**</exclude>
                       <exclude>**/package-info.class</exclude>

@@ -16,12 +16,21 @@
   <properties>
     <module.name>dev.ariadne.checker</module.name>
     <skipTests>${tests.skip.sim}</skipTests>
+    <top.directory>${project.basedir}/..</top.directory>
+    <!-- Otherwise a second build would shade the jar that is already shaded. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.clojure</groupId>
       <artifactId>clojure</artifactId>
+    </dependency>
+    <dependency>
+      <!-- The jar contains a relocated copy, so users do not inherit Guava. -->
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 
@@ -78,6 +87,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
