@@ -1,18 +1,21 @@
 package dev.ariadne.checker.edn;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encoding of a file, detected from its first bytes: UTF-8, or UTF-16 with or without a byte order mark. Either may
+ * The encoding of a file, detected from its first bytes: UTF-8, or UTF-16 with a byte order mark. Either may
  * be compressed with gzip.
  *
- * @param in the decompressed stream, positioned at the first byte
+ * @param in the decompressed stream, positioned after the byte order mark
  */
 record Encoding(InputStream in, Charset charset) {
     private static final int BEGINNING = 512;
@@ -36,7 +39,11 @@ record Encoding(InputStream in, Charset charset) {
                 if (cause != null) {
                     throw new EdnException(name + ": " + cause);
                 }
-                return new Encoding(bytes, charset(beginning));
+                BOMInputStream text = BOMInputStream.builder()
+                        .setInputStream(bytes)
+                        .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                        .get();
+                return new Encoding(text, Charset.forName(requireNonNullElse(text.getBOMCharsetName(), "UTF-8")));
             }
             layer = new GZIPInputStream(bytes, BUFFER);
         }
@@ -59,21 +66,12 @@ record Encoding(InputStream in, Charset charset) {
             return "compressed with " + packed
                     + "; unpack it first, or compress the history with gzip, which is supported";
         }
-        return startsWith(bytes, TAR_AT, 'u', 's', 't', 'a', 'r')
-                ? "this is a tar archive; unpack it first, and pass the history file"
-                : null;
-    }
-
-    /**
-     * Detects the charset. A history begins with an ASCII character, so UTF-16 without a byte order mark can be
-     * recognised by the position of a zero byte.
-     */
-    private static Charset charset(byte[] bytes) {
-        if (startsWith(bytes, 0, 0xff, 0xfe) || (bytes.length > 1 && bytes[0] != 0 && bytes[1] == 0)) {
-            return StandardCharsets.UTF_16LE;
+        if (startsWith(bytes, TAR_AT, 'u', 's', 't', 'a', 'r')) {
+            return "this is a tar archive; unpack it first, and pass the history file";
         }
-        boolean bigEndian = startsWith(bytes, 0, 0xfe, 0xff) || (bytes.length > 1 && bytes[0] == 0 && bytes[1] != 0);
-        return bigEndian ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
+        return startsWith(bytes, 0, 0) || startsWith(bytes, 1, 0)
+                ? "this is binary data, or UTF-16 without a byte order mark; save the file as UTF-8"
+                : null;
     }
 
     private static boolean startsWith(byte[] bytes, int at, int... expected) {

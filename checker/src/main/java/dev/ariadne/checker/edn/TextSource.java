@@ -24,7 +24,6 @@ public final class TextSource {
     private static final int BUFFER = 1 << 16;
     private static final int MARKED_MAX = 1 << 24;
     private static final int AHEAD_MAX = BUFFER;
-    private static final char BYTE_ORDER_MARK = '\ufeff';
 
     private final String name;
     private final @Nullable InputStream in;
@@ -63,15 +62,12 @@ public final class TextSource {
         this.bytesEnded = in == null;
         this.buffer = buffer;
         this.limit = limit;
-        if (peek() == BYTE_ORDER_MARK) {
-            at++;
-            lineStart++;
-        }
     }
 
     /** Creates a source for a string. {@code name} is its name in error messages. */
     public static TextSource of(String name, String text) {
-        char[] chars = text.toCharArray();
+        // Files.readString keeps a byte order mark.
+        char[] chars = text.substring(text.startsWith("\ufeff") ? 1 : 0).toCharArray();
         return new TextSource(name, null, StandardCharsets.UTF_8, chars, chars.length);
     }
 
@@ -79,7 +75,7 @@ public final class TextSource {
      * Creates a source that reads a stream on demand. The stream may be UTF-8 or UTF-16, and may be gzipped. Any later
      * read error is thrown as an {@link UncheckedIOException}.
      *
-     * @throws UncheckedIOException if the first character cannot be read
+     * @throws UncheckedIOException if the first bytes cannot be read
      */
     public static TextSource of(String name, InputStream in) {
         try {

@@ -1,11 +1,14 @@
 package dev.ariadne.checker.history;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.checker.transaction.history.ObjectKind;
+import dev.ariadne.checker.transaction.history.TransactionReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,15 +34,28 @@ class HistoryFormatsTest {
     @Test
     void encodings_are_detected() throws IOException {
         String marked = '\ufeff' + EVENTS.replace("\n", "\r\n");
-        for (byte[] bytes : List.of(
-                marked.getBytes(UTF_8),
-                marked.getBytes(UTF_16LE),
-                marked.getBytes(UTF_16BE),
-                EVENTS.getBytes(UTF_16LE),
-                EVENTS.getBytes(UTF_16BE))) {
+        for (byte[] bytes : List.of(marked.getBytes(UTF_8), marked.getBytes(UTF_16LE), marked.getBytes(UTF_16BE))) {
             assertThat(read(bytes)).isEqualTo(HISTORY);
             assertThat(read(gzip(bytes))).isEqualTo(HISTORY);
         }
+    }
+
+    @Test
+    void utf_16_without_a_mark_is_rejected() {
+        for (byte[] bytes : List.of(EVENTS.getBytes(UTF_16LE), EVENTS.getBytes(UTF_16BE))) {
+            assertThatThrownBy(() -> read(bytes)).hasMessageEndingWith("save the file as UTF-8");
+        }
+    }
+
+    @Test
+    void malformed_bytes_in_a_transaction_are_rejected(@TempDir Path folder) throws IOException {
+        String events = """
+            {:process 0, :type :invoke, :f :txn, :value [[:append "é" 1]]}
+            {:process 0, :type :ok, :f :txn, :value [[:append "é" 1]]}
+            """;
+        Path file = Files.writeString(folder.resolve("history.edn"), events, ISO_8859_1);
+        assertThatThrownBy(() -> TransactionReader.read(file, ObjectKind.LIST_APPEND))
+                .hasMessageEndingWith(":1:56: byte 0xe9 is not UTF-8 here; save the file as UTF-8");
     }
 
     @Test

@@ -1,11 +1,8 @@
 package dev.ariadne.sim.nemesis;
 
+import dev.ariadne.sim.text.FileText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 
 /** Turns the bytes of a saved plan into text, and rejects a plan that is too large for the heap. */
 final class PlanDecoder {
@@ -25,21 +22,7 @@ final class PlanDecoder {
             throw new PlanFormatException("the plan is larger than " + limitMib + " MiB, the limit for a heap of "
                     + heapBytes / MIB + " MiB; shorten it" + (limitMib < MAX_MIB ? ", or raise -Xmx" : ""));
         }
-        Charset charset = hasUtf16Mark(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        boolean isMalformed =
-                charset.newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
-        text.flip();
-        if (isMalformed) {
-            int line = (int) (text + "?").lines().count(); // the question mark stands for the malformed character
-            throw new PlanFormatException(line, "the text is not valid " + charset + "; save the plan as UTF-8");
-        }
-        return text.toString();
-    }
-
-    /** Windows PowerShell writes UTF-16 when it redirects output to a file. */
-    private static boolean hasUtf16Mark(byte[] bytes) {
-        int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-        return mark == 0xFEFF || mark == 0xFFFE;
+        return FileText.decode(
+                bytes, (line, cause) -> new PlanFormatException(line, cause + "; save the plan as UTF-8"));
     }
 }

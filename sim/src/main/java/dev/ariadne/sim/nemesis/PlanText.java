@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Times are in nanoseconds. Faults must be in time order, and so must operations and reseeds, but lines of these three types may be
  * interleaved. The final {@code end} shows that the file was not truncated. The reader ignores empty lines, lines that begin with
- * {@code #}, extra spaces and tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
+ * {@code #}, and extra spaces and tabs. It accepts LF, CRLF and CR line endings.
  */
 public final class PlanText {
     private static final String HEADER = "ariadne-plan 1";
@@ -72,10 +72,7 @@ public final class PlanText {
 
     /** Parses the text of a plan. */
     public static Plan read(String text) throws PlanFormatException {
-        return new Reader((text.startsWith("\uFEFF") ? text.substring(1) : text)
-                        .lines()
-                        .iterator())
-                .read();
+        return new Reader(text.lines().iterator()).read();
     }
 
     /** Reads a plan from a file, as {@link #read(InputStream)} does. */

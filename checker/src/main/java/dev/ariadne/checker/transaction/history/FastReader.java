@@ -378,7 +378,8 @@ final class FastReader {
         String text = new String(text(), StandardCharsets.UTF_8);
         if (!values.containsKey(text)) {
             // A JSON value is valid EDN, except for the colons in objects.
-            if (json && text.indexOf('{') >= 0) {
+            // Only the general reader can distinguish a replacement character from malformed bytes.
+            if ((json && text.indexOf('{') >= 0) || text.indexOf('\ufffd') >= 0) {
                 throw new UnusualException();
             }
             try {

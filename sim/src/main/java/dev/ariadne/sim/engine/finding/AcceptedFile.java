@@ -7,9 +7,9 @@ import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.FileText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -57,7 +57,8 @@ public final class AcceptedFile {
      */
     public AcceptedFile(Path top) {
         Path file = top.resolve(NAME);
-        List<String> lines = Splitter.onPattern("\\R").trimResults().splitToList(read(file));
+        // A merge can move the byte order mark of the first line to a later line.
+        List<String> lines = Splitter.onPattern("\\R\ufeff?").trimResults().splitToList(read(file));
         for (int index = 0; index < lines.size(); index++) {
             String text = lines.get(index);
             Matcher line = LINES.stream()
@@ -85,10 +86,9 @@ public final class AcceptedFile {
 
     private static String read(Path file) {
         try {
-            byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-            boolean isUtf16 =
-                    bytes.length > 1 && (bytes[0] & bytes[1] & 0xfe) == 0xfe; // Windows PowerShell writes this encoding
-            return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\ufeff", "");
+            return FileText.decode(
+                    Files.exists(file) ? Files.readAllBytes(file) : new byte[0],
+                    (line, cause) -> new IOException("line " + line + ": " + cause + "; save the file as UTF-8"));
         } catch (IOException e) {
             throw new BadSettingException("Cannot read " + file + ": " + e.getMessage());
         }

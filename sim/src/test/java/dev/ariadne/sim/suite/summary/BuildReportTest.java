@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.summary;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.settings.Options;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,6 +102,23 @@ class BuildReportTest {
             assertThat(accepted.accepts("a.ATest#y", Outcome.NO_VERDICT)).isTrue();
             assertThat(accepted.accepts("a.ATest#x", Outcome.FAILED)).isFalse();
         }
+    }
+
+    @Test
+    void rewriting_keeps_the_comments_of_a_file_with_byte_order_marks() throws IOException {
+        Path file = top.resolve(AcceptedTests.FILE);
+        Files.writeString(file, "# Zürich\r\n\ufeffflaky a.ATest#x  # café\r\n", UTF_16);
+        AcceptedFile.update(top, contents -> {});
+        assertThat(Files.readString(file)).endsWith("\n# Zürich\nflaky a.ATest#x  # café\n");
+    }
+
+    @Test
+    void file_with_malformed_bytes_is_rejected_and_not_rewritten() throws IOException {
+        byte[] bytes = "\nflaky a.ATest#x  # café\n".getBytes(ISO_8859_1);
+        Path file = Files.write(top.resolve(AcceptedTests.FILE), bytes);
+        assertThatThrownBy(() -> AcceptedFile.update(top, contents -> {}))
+                .hasMessage("Cannot read " + file + ": line 2: the text is not valid UTF-8; save the file as UTF-8");
+        assertThat(file).hasBinaryContent(bytes);
     }
 
     @Test
