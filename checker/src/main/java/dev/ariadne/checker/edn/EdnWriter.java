@@ -41,7 +41,7 @@ public final class EdnWriter {
         if (value == null) {
             out.append("nil");
         } else if (value instanceof String string) {
-            quote(string, out);
+            quote(string);
         } else if (value instanceof Character character) {
             out.append(String.format("\\u%04x", (int) character));
         } else if (value instanceof BigInteger) {
@@ -107,8 +107,7 @@ public final class EdnWriter {
         out.append('}');
     }
 
-    /** Appends a quoted string that is valid in both EDN and JSON. */
-    static void quote(String string, StringBuilder out) {
+    private void quote(String string) {
         out.append('"');
         for (int i = 0; i < string.length(); i++) {
             char c = string.charAt(i);

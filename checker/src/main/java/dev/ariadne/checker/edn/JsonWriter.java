@@ -2,10 +2,15 @@ package dev.ariadne.checker.edn;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.math.BigInteger;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,79 +18,54 @@ import org.jspecify.annotations.Nullable;
  * {@link JsonParser}.
  */
 public final class JsonWriter {
-    private final StringBuilder out;
+    /** Gson does not escape a surrogate without its partner, although UTF-8 cannot encode it. */
+    private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
-    private JsonWriter(StringBuilder out) {
-        this.out = out;
-    }
+    private JsonWriter() {}
 
     /** Returns a value as JSON. Throws IllegalArgumentException if EDN cannot represent the value. */
     public static String print(@Nullable Object value) {
-        StringBuilder out = new StringBuilder();
-        print(value, out);
-        return out.toString();
+        return LONE_SURROGATE
+                .matcher(tree(value).toString())
+                .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
     }
 
-    /** Appends a value as JSON. Throws IllegalArgumentException if EDN cannot represent the value. */
-    public static void print(@Nullable Object value, StringBuilder out) {
-        new JsonWriter(out).value(value);
-    }
-
-    private void value(@Nullable Object value) {
-        if (value == null || isPlain(value)) {
-            out.append(value);
+    private static JsonElement tree(@Nullable Object value) {
+        if (value == null) {
+            return JsonNull.INSTANCE;
         } else if (value instanceof String string) {
-            EdnWriter.quote(string, out);
-        } else if (value instanceof List<?> list) {
-            array(list);
+            return new JsonPrimitive(string);
+        } else if (value instanceof Boolean truth) {
+            return new JsonPrimitive(truth);
+        } else if (value instanceof Number number && isJsonNumber(number)) {
+            return new JsonPrimitive(number);
         } else if (value instanceof int[] ints) {
-            array(Ints.asList(ints));
+            return tree(Ints.asList(ints));
         } else if (value instanceof long[] longs) {
-            array(Longs.asList(longs));
-        } else if (value instanceof Map<?, ?> map && isObject(map)) {
-            object(map);
-        } else {
-            out.append("{\"" + JsonParser.EDN + "\":");
-            EdnWriter.quote(EdnWriter.print(value), out);
-            out.append('}');
+            return tree(Longs.asList(longs));
+        } else if (value instanceof List<?> list) {
+            JsonArray array = new JsonArray();
+            list.forEach(element -> array.add(tree(element)));
+            return array;
         }
+        JsonObject object = new JsonObject();
+        if (value instanceof Map<?, ?> map && isObject(map)) {
+            map.forEach((name, member) -> object.add(String.valueOf(name), tree(member)));
+        } else {
+            object.addProperty(JsonParser.EDN, EdnWriter.print(value));
+        }
+        return object;
     }
 
-    /** Returns whether the value's {@code toString} is valid JSON. */
-    private static boolean isPlain(Object value) {
+    private static boolean isJsonNumber(Number value) {
         return value instanceof Long
                 || value instanceof Integer
                 || value instanceof BigInteger
-                || value instanceof Boolean
                 || (value instanceof Double number && Double.isFinite(number));
     }
 
     private static boolean isObject(Map<?, ?> map) {
         boolean names = map.keySet().stream().allMatch(key -> key instanceof String);
         return names && !(map.size() == 1 && map.containsKey(JsonParser.EDN));
-    }
-
-    private void array(Collection<?> elements) {
-        out.append('[');
-        String between = "";
-        for (Object element : elements) {
-            out.append(between);
-            value(element);
-            between = ",";
-        }
-        out.append(']');
-    }
-
-    private void object(Map<?, ?> members) {
-        out.append('{');
-        String between = "";
-        for (Map.Entry<?, ?> member : members.entrySet()) {
-            out.append(between);
-            EdnWriter.quote(String.valueOf(member.getKey()), out);
-            out.append(':');
-            value(member.getValue());
-            between = ",";
-        }
-        out.append('}');
     }
 }

@@ -1,12 +1,12 @@
 /**
- * Parsers and writers for EDN, the notation of Jepsen's histories, and for JSON. Both are written from the published
- * specifications and map to plain Java values.
+ * Parsers and writers for EDN, the notation of Jepsen's histories, and for JSON. Both map to plain Java
+ * values. Gson reads and writes the JSON, and the EDN parser is written from the published specification.
  *
  * <p>Jepsen writes whatever Clojure prints, so the EDN parser also accepts Clojure's extensions: ratios, hexadecimal
  * integers, {@code ##Inf}, {@code ##NaN}, namespaced maps, and metadata, which it drops. Its only deviation is that an
  * integer with the suffix {@code N} becomes a {@code Long} if it fits.
  *
- * <p>Input is untrusted. Nesting depth and the lengths of words and values are limited, and every error is one line
+ * <p>Input is untrusted. The nesting depth and the lengths of words and EDN values are limited, and every error is one line
  * with the position and the cause.
  */
 @Internal

@@ -7,41 +7,20 @@ import dev.ariadne.checker.edn.TextSource;
 /** Reads events from JSON objects, which are in an array or at the top level. */
 final class JsonEvents implements EventSource {
     private final JsonParser parser;
-    private final boolean array;
-    private boolean first = true;
 
     JsonEvents(TextSource text) {
         parser = new JsonParser(text);
-        array = parser.enter('[');
     }
 
     @Override
     public boolean read(RawEvent event) {
-        boolean more = array ? moreInArray() : parser.hasNext();
-        first = false;
-        if (!more) {
-            if (parser.hasNext()) {
-                throw parser.unexpected("the end");
-            }
+        long position = parser.nextObject();
+        if (position < 0) {
             return false;
         }
-        event.clear(parser.position());
-        if (!parser.enter('{')) {
-            throw parser.unexpected("an operation object");
-        }
-        boolean open = !parser.enter('}');
-        while (open) {
-            String field = parser.name();
-            if (!event.set(field, parser.next())) {
-                throw error(event.position, "an object with member \"" + field + "\" twice");
-            }
-            open = parser.goesOn('}');
-        }
+        event.clear(position);
+        parser.readMembers(event::set);
         return true;
-    }
-
-    private boolean moreInArray() {
-        return first ? !parser.enter(']') : parser.goesOn(']');
     }
 
     @Override

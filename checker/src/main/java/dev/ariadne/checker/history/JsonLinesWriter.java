@@ -28,14 +28,11 @@ public final class JsonLinesWriter {
             line.append(",\"time\":").append(moment.nanos());
         }
         line.append(",\"process\":").append(operation.process());
-        line.append(",\"type\":\"").append(type).append("\",\"f\":");
-        JsonWriter.print(operation.function(), line);
+        line.append(",\"type\":\"").append(type).append("\",\"f\":").append(JsonWriter.print(operation.function()));
         if (operation.key() != null) {
-            line.append(",\"key\":");
-            JsonWriter.print(operation.key(), line);
+            line.append(",\"key\":").append(JsonWriter.print(operation.key()));
         }
-        line.append(",\"value\":");
-        JsonWriter.print(value, line);
+        line.append(",\"value\":").append(JsonWriter.print(value));
         line.append('}');
     }
 }

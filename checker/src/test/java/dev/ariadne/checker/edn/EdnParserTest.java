@@ -198,7 +198,7 @@ class EdnParserTest {
     @Sampled
     void json_can_represent_every_edn_value(@ForAll("values") Object value) {
         String json = JsonWriter.print(value);
-        assertThat(new JsonParser(TextSource.of("in", json)).next()).isEqualTo(value);
+        assertThat(JsonParser.parseOne("in", json)).isEqualTo(value);
         assertThat(json).doesNotContain("\n");
     }
 

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -196,27 +197,48 @@ class JepsenReaderTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "[{\"process\":\"nemesis\"} 7] | in:1:24: expected ',' or ']', found '7'",
+                "[{\"process\":\"nemesis\"} 7] | in:1:23: malformed JSON at '7]'",
                 "{\"process\":0}{\"type\":1} | in:1:1: \"type\" must be :invoke, :ok, :fail or :info, not nil",
-                "[{\"process\":\"nemesis\"},7] | in:1:24: expected an operation object, found '7'",
-                "[{\"process\":\"nemesis\"} | in:1:23: expected ',' or ']', found the end",
-                "[{\"process\":\"nemesis\"}] 7 | in:1:25: expected the end, found '7'",
+                "[{\"process\":\"nemesis\"},7] | in:1:24: expected an operation object at '7]'",
+                "[{\"process\":\"nemesis\"} | in:1:3: the JSON ends too early at '\"process\":\"nemesis\"}'",
+                "[{\"process\":\"nemesis\"}] 7 | in:1:23: malformed JSON at '] 7'",
                 "{\"process\":\"c1\"} | in:1:1: \"type\" must be :invoke, :ok, :fail or :info, not nil",
-                "{\"process\":1,\"process\":1} | in:1:1: an object with member \"process\" twice",
+                "{\"process\":1,\"process\":1} | in:1:14: an object with member \"process\" twice",
                 "{\"value\":{\"a\":1,\"a\":1}} | in:1:17: an object with member \"a\" twice",
-                "{\"process\":01} | in:1:12: '01' is not a valid JSON value",
-                "{\"process\":nul} | in:1:12: 'nul' is not a valid JSON value",
-                "{\"process\":} | in:1:12: expected a value, found '}'",
-                "{\"process\" 1} | in:1:12: expected ':', found '1'",
-                "{\"process | in:1:2: unterminated string",
-                "{\"a\":\"\\x\"} | in:1:7: '\\x' is not a valid JSON escape",
-                "{\"a\":\"\\u12\"} | in:1:7: \\u requires four hexadecimal digits",
-                "`{\"a\":\n\"\n\"}` | in:2:2: a control character in a string",
+                "{\"process\":01} | in:1:2: malformed JSON at '\"process\":01}'",
+                "{\"process\":nul} | in:1:2: malformed JSON at '\"process\":nul}'",
+                "{\"process\":} | in:1:2: malformed JSON at '\"process\":}'",
+                "{\"process\" 1} | in:1:2: malformed JSON at '\"process\" 1}'",
+                "{\"process | in:1:2: malformed JSON at '\"process'",
+                "{\"a\":\"\\x\"} | in:1:2: malformed JSON at '\"a\":\"\\x\"}'",
+                "{\"a\":\"\\u12\"} | in:1:2: malformed JSON at '\"a\":\"\\u12\"}'",
+                "`{\"a\":\n\"\n\"}` | in:2:1: malformed JSON at '\"'",
                 "{\"a\":{\"#edn\":\"[\"}} | in:1:6: in the EDN, #edn:1:1: '[' is never closed",
                 "{\"type\":\"ok\"} | in:1:1: an operation without \"process\"",
             })
     void json_errors_point_at_the_event(String text, String message) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(EdnException.class).hasMessage(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void json_errors_name_their_line(String lineEnd) {
+        String event = "{\"process\":\"nemesis\",\"value\":\"" + "{a,}".repeat(500) + "\"}";
+        Map<String, String> errors = Map.of(
+                "{\"value\":TRUE}", "malformed JSON",
+                "{\"value\":[1,]}", "malformed JSON",
+                "{'value':1}", "malformed JSON",
+                "{\"f\":1,\"f\":1}", "twice",
+                "{\"type\":\"ok\"}", "an operation without");
+        errors.forEach((wrong, cause) -> {
+            for (String text : List.of(
+                    (event + lineEnd).repeat(99) + wrong + lineEnd + event,
+                    "[" + (event + "," + lineEnd).repeat(99) + wrong + "," + lineEnd + event + "]")) {
+                assertThatThrownBy(() -> read(text))
+                        .hasMessageStartingWith("in:100:")
+                        .hasMessageContaining(cause);
+            }
+        });
     }
 
     @Test

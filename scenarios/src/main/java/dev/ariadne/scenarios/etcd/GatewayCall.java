@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.etcd;
 
 import dev.ariadne.checker.edn.JsonParser;
-import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
@@ -77,7 +76,7 @@ record GatewayCall(String method, String body, Function<Json, Result> decoder) {
 
     /** Decodes the body of a successful response. */
     Result result(String response) {
-        return decoder.apply(Json.of(new JsonParser(TextSource.of("etcd's response", response)).next()));
+        return decoder.apply(Json.of(JsonParser.parseOne("etcd's response", response)));
     }
 
     private static GatewayCall range(KvOperation.Range range, boolean serializable) {

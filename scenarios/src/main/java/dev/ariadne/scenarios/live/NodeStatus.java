@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.live;
 
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.JsonParser;
-import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.sim.story.Replication;
@@ -91,7 +90,7 @@ public record NodeStatus(
     /** Parses a status response. Returns null for anything else, such as an error. */
     public static @Nullable NodeStatus parse(String json) {
         try {
-            Object value = new JsonParser(TextSource.of("status", json)).next();
+            Object value = JsonParser.parseOne("status", json);
             if (value instanceof Map<?, ?> map && map.get("role") instanceof String role) {
                 return new NodeStatus(
                         System.nanoTime(),

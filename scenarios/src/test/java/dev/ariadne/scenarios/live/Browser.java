@@ -4,7 +4,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.JsonWriter;
-import dev.ariadne.checker.edn.TextSource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -112,7 +111,7 @@ final class Browser implements AutoCloseable {
     }
 
     private static Map<?, ?> parse(String json) {
-        return (Map<?, ?>) new JsonParser(TextSource.of("DevTools", json)).next();
+        return (Map<?, ?>) JsonParser.parseOne("DevTools", json);
     }
 
     /** Evaluates a JavaScript expression in the page. */

@@ -2,7 +2,6 @@ package dev.ariadne.checker.transaction.history;
 
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.JsonParser;
-import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.checker.history.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -151,11 +150,7 @@ final class SessionHistories {
     }
 
     private void json(String text) {
-        JsonParser parser = new JsonParser(TextSource.of(source, text));
-        Object value = parser.next();
-        if (parser.hasNext()) {
-            throw parser.unexpected("the end");
-        }
+        Object value = JsonParser.parseOne(source, text);
         Object data = value instanceof Map<?, ?> whole ? whole.get("data") : value;
         long session = 0;
         for (Object each : list(data)) {

@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.machines.store;
 
 import dev.ariadne.checker.edn.JsonParser;
-import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.machines.HttpMessage;
 import java.util.List;
@@ -43,7 +42,7 @@ public record Response(int status, long revision, String tag, Bytes body) {
     }
 
     public Map<?, ?> json() {
-        return (Map<?, ?>) Objects.requireNonNull(new JsonParser(TextSource.of("response", body.toUtf8())).next());
+        return (Map<?, ?>) Objects.requireNonNull(JsonParser.parseOne("response", body.toUtf8()));
     }
 
     public static long number(Map<?, ?> object, String field) {
