@@ -376,11 +376,11 @@ class ArchitectureTest {
             .resideInAnyPackage("org.junit..", "org.opentest4j..");
 
     @ArchTest
-    static final ArchRule only_the_http_server_and_the_load_generator_use_netty = noClasses()
+    static final ArchRule only_the_http_server_and_three_classes_of_the_scenarios_use_netty = noClasses()
             .that()
             .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.kvstore.internal.http..")
             .and()
-            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.lab\\.bench\\.LoadGenerator.*")
+            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\..*\\.(LoadGenerator|HttpMessage|Certificates)\\b.*")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");
