@@ -40,7 +40,7 @@ class UrlsTest {
     }
 
     @Test
-    void server_of_the_jdk_decodes_what_the_test_has_written() throws IOException {
+    void jdk_server_decodes_the_original_text() throws IOException {
         AtomicReference<URI> received = new AtomicReference<>();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         server.createContext("/", exchange -> {
