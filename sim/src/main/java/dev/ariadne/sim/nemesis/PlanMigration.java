@@ -1,13 +1,13 @@
 package dev.ariadne.sim.nemesis;
 
+import com.google.common.collect.ImmutableSet;
 import dev.ariadne.sim.schedule.Scheduling;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Converts the knobs of an older plan to those of today's simulator. No other class knows the retired knobs. */
 final class PlanMigration {
-    private static final Set<String> RETIRED_FLAGS = Set.of(
+    private static final ImmutableSet<String> RETIRED_FLAGS = ImmutableSet.of(
             "system-calls",
             "temporary-directory",
             "workload.awaited-expiry",
