@@ -57,7 +57,7 @@ class ScriptExcusesTest {
                     .lines()
                     .takeWhile(line -> !line.isEmpty())
                     .toList();
-            String[] words = head.get(0).split(" ");
+            String[] words = head.get(0).split(" ", -1);
             String status = statusOf(words[0], words[1]);
             OutputStream out = socket.getOutputStream();
             out.write(("HTTP/1.1 " + status + "\r\nConnection: close\r\n\r\n{\"ok\":").getBytes(UTF_8));

@@ -63,8 +63,16 @@ final class StoredRow implements Serializable {
     /** The link with which other rows refer to this one, or an empty string. */
     String key = "";
 
-    /** @param isIgnored selects the columns and members that the test ignores */
-    StoredRow(String table, Table source, Map<String, String> stored, Predicate<String> isIgnored, Formats formats) {
+    /**
+     * @param isIgnored selects the columns and members that the test ignores
+     * @param formats null if only JSON is decoded
+     */
+    StoredRow(
+            String table,
+            Table source,
+            Map<String, String> stored,
+            Predicate<String> isIgnored,
+            @Nullable Formats formats) {
         this.table = table;
         kind = source.kind;
         origin = source.origin;
@@ -82,7 +90,6 @@ final class StoredRow implements Serializable {
         return IS_NUMBER.test(value) && !Ascii.toLowerCase(column).matches("(.*[_/])?id_?") && !column.endsWith("Id");
     }
 
-    /** @param formats null for a key, of which only JSON is decoded */
     private record Decoding(
             Predicate<String> isIgnored, @Nullable Formats formats) {}
 
