@@ -42,7 +42,8 @@ class UrlsTest {
     @Test
     void jdk_server_decodes_the_original_text() throws IOException {
         AtomicReference<URI> received = new AtomicReference<>();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
         server.createContext("/", exchange -> {
             received.set(exchange.getRequestURI());
             exchange.sendResponseHeaders(204, -1);
