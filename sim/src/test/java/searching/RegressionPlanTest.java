@@ -6,8 +6,10 @@ import static searching.Launches.find;
 
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
@@ -18,6 +20,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +49,7 @@ class RegressionPlanTest {
                         && Files.size(Path.of("debits")) > Files.size(Path.of("credits"))) {
                     credits.write(1);
                 }
-                System.out.println("open");
+                System.out.println("open " + System.getProperty("version"));
                 Thread.sleep(500);
                 debits.write(1);
                 credits.write(1);
@@ -64,7 +67,18 @@ class RegressionPlanTest {
             assertThat(bug).isNotEqualTo("early failure");
             sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(1)).every(Duration.ofMillis(500)));
             sim.runFor(Duration.ofSeconds(2));
+            assertThat(bug).isNotEqualTo("late failure");
             assertThat(till.readBytes("credits")).isEqualTo(till.readBytes("debits"));
+        }
+
+        @SimTest(seeds = 1, plans = "written.plan")
+        void upgrades(Sim sim) {
+            JavaProgram program = JavaProgram.of(Till.class);
+            Machine till = sim.server("till", program, "none").readyOnLog("open");
+            sim.run(Faults.of(FaultKind.PAUSE)
+                    .during(Duration.ofSeconds(1))
+                    .rollingUpgrade(List.of(till), program.withProperty("version", "2")));
+            assertThat(till.log()).contains("open 2");
         }
     }
 
@@ -146,6 +160,42 @@ class RegressionPlanTest {
         assertThat(resultOfWrittenPlan("top=" + top, "shrink=0"))
                 .startsWith("FAILED")
                 .contains("1 line of its plan did not happen", "An accepted finding has ended the run");
+    }
+
+    @Test
+    void plan_fails_if_another_accepted_finding_ends_its_run_after_the_fault(@TempDir Path top) throws IOException {
+        System.setProperty(BUG, "late failure");
+        resultOf(KILL, "top=" + top, "shrink=0", "accept=true");
+        String accepted = find("\nfinding \\S+ (\\S+)", Files.readString(top.resolve(AcceptedFile.NAME)));
+
+        assertThat(resultOf(KILL + "knob saved.finding " + accepted + "\n", "top=" + top, "shrink=0"))
+                .startsWith("SUCCESSFUL");
+        assertThat(resultOf(KILL + "knob saved.finding 123456-7890\n", "top=" + top, "shrink=0"))
+                .startsWith("FAILED")
+                .contains("another finding ends its run");
+    }
+
+    @Test
+    void plan_with_only_lost_and_unused_faults_is_not_renewed() throws IOException {
+        String unused = "900000000000crash node=1 kind=PROCESS_KILL down=1000";
+        Files.writeString(
+                PLAN,
+                "ariadne-plan 1\nscenario sim\nseed 1\nfault 300000000 crash-in-call node=1 call=SYNC count=1 permille=0 kind=PROCESS_KILL down=9\n"
+                        + LATE_KILL + "knob saved.unused " + HexFormat.of().toHexDigits(unused.hashCode()) + "\nend\n");
+
+        assertThat(SAMPLES.report("pays", "verify=" + PLAN.toAbsolutePath()))
+                .contains("none of the plan's faults can happen");
+    }
+
+    @Test
+    void variants_keep_a_rolling_upgrade_complete() throws IOException {
+        assertThat(SAMPLES.failures("upgrades", "seed=1")).isEmpty();
+        String saved =
+                Files.readString(Path.of("target/sim", ReplayLine.nameOf(Samples.class) + ".upgrades", "1.plan"));
+        assertThat(saved).contains(" deploy ", currentVersion());
+        Files.writeString(PLAN, saved.replace(currentVersion(), ""));
+
+        assertThat(SAMPLES.results("upgrades").get(0)).startsWith("SUCCESSFUL");
     }
 
     /** Runs the verification that a text names, and replaces the regression plan with the result. */

@@ -151,6 +151,20 @@ class ScriptExcusesTest {
         assertThat(RUNS.failure("truncatedWithoutCrash")).contains("not valid JSON");
     }
 
+    static void truncatedInOpenedScript(Sim sim) {
+        sim.server("memory", Memory.class).readyOnPort(80);
+        sim.client(
+                "user",
+                client -> client.attempt(() ->
+                        script().get("/broken").expectJson("/ok", "true").open().run("user-1")));
+        sim.run();
+    }
+
+    @Test
+    void truncated_body_is_wrong_in_a_script_that_the_test_opens_itself() {
+        assertThat(RUNS.failure("truncatedInOpenedScript")).contains("AssertionError", "not valid JSON");
+    }
+
     /** Every operation takes longer than the margin for a delay. */
     static void laggingAfterAFault(Sim sim) {
         Machine memory = sim.server("memory", Memory.class).readyOnPort(80);

@@ -14,12 +14,10 @@ public final class FileText {
     private FileText() {}
 
     /** @param malformed creates the error for the first malformed character from its line number and a description */
-    public static String decode(byte[] bytes, BiFunction<Integer, String, IOException> malformed) throws IOException {
-        BOMInputStream in = BOMInputStream.builder()
-                .setByteArray(bytes)
-                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
-                .get();
-        Charset charset = Charset.forName(Objects.requireNonNullElse(in.getBOMCharsetName(), "UTF-8"));
+    public static <E extends Exception> String decode(byte[] bytes, BiFunction<Integer, String, E> malformed)
+            throws IOException, E {
+        BOMInputStream in = open(bytes);
+        Charset charset = charsetOf(in);
         CharBuffer text = CharBuffer.allocate(bytes.length);
         if (charset.newDecoder()
                 .decode(ByteBuffer.wrap(in.readAllBytes()), text, true)
@@ -29,5 +27,22 @@ public final class FileText {
             throw malformed.apply(line, "the text is not valid " + charset);
         }
         return text.flip().toString();
+    }
+
+    /** Like {@link #decode}, but replaces malformed characters. */
+    public static String decodeLeniently(byte[] bytes) throws IOException {
+        BOMInputStream in = open(bytes);
+        return new String(in.readAllBytes(), charsetOf(in));
+    }
+
+    private static BOMInputStream open(byte[] bytes) throws IOException {
+        return BOMInputStream.builder()
+                .setByteArray(bytes)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+    }
+
+    private static Charset charsetOf(BOMInputStream in) throws IOException {
+        return Charset.forName(Objects.requireNonNullElse(in.getBOMCharsetName(), "UTF-8"));
     }
 }

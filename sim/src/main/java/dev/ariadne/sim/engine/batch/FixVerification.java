@@ -201,8 +201,7 @@ final class FixVerification {
         RunResult renewed = missed.isEmpty() ? replay : run(plan);
         Sim ofRenewed = requirePass(renewed, "the renewed plan fails");
         List<TimedFault> lost = SavedPlans.missedLines(SavedPlans.expectingAllLines(plan), ofRenewed);
-        List<TimedFault> faults = Switches.otherFaults(plan);
-        if (!faults.isEmpty() && lost.containsAll(faults)) {
+        if (areAllLost(Switches.otherFaults(plan), lost, ofRenewed)) {
             throw unverified(
                     "none of the plan's faults can happen any more. Check that the plan belongs to this test, and that the test still requests faults");
         }
@@ -227,11 +226,17 @@ final class FixVerification {
         }
     }
 
+    /** A line that the saved run never reached is not lost, but it does not test anything either. */
+    private static boolean areAllLost(List<TimedFault> lines, List<TimedFault> lost, Sim run) {
+        return lines.stream().anyMatch(lost::contains)
+                && lines.stream().noneMatch(line -> SavedPlans.hasHappened(line, run));
+    }
+
     /** @param lost the lines for which the code has no place any more */
     private void renew(RunResult renewed, List<TimedFault> lost) {
         lost.forEach(line ->
                 System.out.println("This line of the plan can no longer happen: " + PlanText.write(line.fault())));
-        if (!lost.isEmpty() && lost.containsAll(plan.faults())) {
+        if (areAllLost(plan.faults(), lost, renewed.asEnded().sim())) {
             System.out.println(
                     "The plan cannot be renewed, because it would test nothing. Remove it from the test's plans.");
             return;

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -25,9 +26,10 @@ final class PlanVariants {
 
     private PlanVariants() {}
 
-    /** Returns the last lines of a plan that have happened in its replay, the latest first. */
+    /** Returns the last movable lines of a plan that have happened in its replay, the latest first. A test may rely on a rolling upgrade's lines. */
     static Stream<TimedFault> linesToMove(Plan plan, Sim replay) {
         return Lists.reverse(plan.faults()).stream()
+                .filter(line -> Switches.isSwitch(line) || FaultVariants.isMovable(line.fault()))
                 .filter(line -> SavedPlans.hasHappened(line, replay))
                 .limit(LINES_MOVED);
     }

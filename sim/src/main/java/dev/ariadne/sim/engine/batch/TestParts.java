@@ -3,6 +3,7 @@ package dev.ariadne.sim.engine.batch;
 import com.google.common.io.Files;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.FirstRun;
@@ -10,6 +11,7 @@ import dev.ariadne.sim.engine.report.Nondeterminism;
 import dev.ariadne.sim.engine.report.PageFiles;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.report.TracedRun;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
@@ -53,6 +55,9 @@ public final class TestParts {
     private static final int REPLAYED_MAX = 1_000;
 
     private static final int MISSED_SHOWN = 3;
+
+    private static final String ACCEPTED_END = "An accepted finding has ended the run: ";
+    private static final String ACCEPTED_REMEDY = "Fix that finding, or remove the plan from the test until you have.";
 
     private final Options options;
     private final KeptPlans kept;
@@ -154,6 +159,13 @@ public final class TestParts {
                 "  One passing run does not show that a bug is fixed. To check that, run: " + kept.command(path)));
     }
 
+    private static boolean endsAtOtherFinding(Plan plan, RunResult run) {
+        return FindingId.of(plan)
+                .filter(own -> Occurrence.failuresOf(run).stream()
+                        .noneMatch(each -> each.id().place().equals(own.place())))
+                .isPresent();
+    }
+
     private static Plan withKnownFindingsOf(RunResult run, Plan plan) {
         if (!(run instanceof Ended)) {
             return plan;
@@ -176,6 +188,14 @@ public final class TestParts {
             RunSpec spec = RunSpec.replaying(plan);
             RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, spec, Trace::new))
                     .later();
+            if (acceptance.acceptsFailureOf(run) && !acceptance.isComplete(run) && endsAtOtherFinding(plan, run)) {
+                throw new SimFailure(
+                        List.of(
+                                "The plan " + name + " is inconclusive, because another finding ends its run.",
+                                ACCEPTED_END + run.headline(),
+                                ACCEPTED_REMEDY),
+                        null);
+            }
             plan = withKnownFindingsOf(run, plan);
         }
         String file = kept.write(stem, plan);
@@ -268,8 +288,8 @@ public final class TestParts {
             lines.add("  and " + (missed.size() - MISSED_SHOWN) + " more");
         }
         if (run.result() instanceof Failed) {
-            lines.add("An accepted finding has ended the run: " + run.result().headline());
-            lines.add("Fix that finding, or remove the plan from the test until you have.");
+            lines.add(ACCEPTED_END + run.result().headline());
+            lines.add(ACCEPTED_REMEDY);
             return lines;
         }
         lines.add(

@@ -86,12 +86,14 @@ public final class AcceptedFile {
 
     private static String read(Path file) {
         try {
-            return FileText.decode(
-                    Files.exists(file) ? Files.readAllBytes(file) : new byte[0],
-                    (line, cause) -> new IOException("line " + line + ": " + cause + "; save the file as UTF-8"));
+            return FileText.decodeLeniently(bytesOf(file)); // a comment may be in another encoding
         } catch (IOException e) {
             throw new BadSettingException("Cannot read " + file + ": " + e.getMessage());
         }
+    }
+
+    private static byte[] bytesOf(Path file) throws IOException {
+        return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
     }
 
     /** Changes the file, and returns its new contents. The lock protects the entries that the build's other test JVMs add meanwhile. */
@@ -102,6 +104,11 @@ public final class AcceptedFile {
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE)) {
             lock.lock();
+            // A rewrite would lose the malformed characters.
+            FileText.decode(
+                    bytesOf(file),
+                    (line, cause) -> new BadSettingException(
+                            "Cannot update " + file + ": line " + line + ": " + cause + "; save the file as UTF-8"));
             AcceptedFile contents = new AcceptedFile(top);
             change.accept(contents);
             OutputFolder.writeAtomically(Files.exists(file) ? file.toRealPath() : file, contents.text());

@@ -46,7 +46,7 @@ public record Occurrence(
         return all;
     }
 
-    static List<Occurrence> failuresOf(RunResult run) {
+    public static List<Occurrence> failuresOf(RunResult run) {
         return Optional.ofNullable(run.failure())
                 .map(failure -> of(run, failure, null))
                 .orElse(List.of());

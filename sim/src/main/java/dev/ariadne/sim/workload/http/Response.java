@@ -43,7 +43,9 @@ record Response(
 
     /** Returns whether the response declares no length, so that a truncated body looks complete. */
     boolean endsWithItsConnection() {
-        return headers.firstValue("content-length").isEmpty()
+        return status != 204
+                && status != 304
+                && headers.firstValue("content-length").isEmpty()
                 && headers.firstValue("transfer-encoding").isEmpty();
     }
 

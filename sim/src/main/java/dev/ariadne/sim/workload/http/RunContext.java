@@ -42,7 +42,12 @@ record RunContext(@Nullable Load load) {
 
     /** Returns whether any process may have started or ended. */
     boolean mayHaveRestartedSince(Moment start) {
-        return load == null || startsAndExits() != start.startsAndExits;
+        return load == null || hasRestartedSince(start);
+    }
+
+    /** Returns whether any process is known to have started or ended. */
+    boolean hasRestartedSince(Moment start) {
+        return startsAndExits() != start.startsAndExits;
     }
 
     boolean hasBegunSince(Moment start, Predicate<Fault> isRelevant) {

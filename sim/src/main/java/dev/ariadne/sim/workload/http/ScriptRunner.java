@@ -217,7 +217,8 @@ public final class ScriptRunner {
                 return;
             } else if (request.accepts(response.status())
                     && response.endsWithItsConnection()
-                    && context.mayHaveRestartedSince(sent)) {
+                    && !request.method.equals("HEAD")
+                    && context.hasRestartedSince(sent)) {
                 throw new IOException(response + ", but the end of a process may have truncated that body.");
             } else if (!request.isEventual) {
                 throw rejected(request, response, mismatch.get(), progress, isRepeated);

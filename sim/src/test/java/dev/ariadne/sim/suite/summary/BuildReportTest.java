@@ -113,11 +113,12 @@ class BuildReportTest {
     }
 
     @Test
-    void file_with_malformed_bytes_is_rejected_and_not_rewritten() throws IOException {
+    void file_with_malformed_bytes_opens_but_is_not_rewritten() throws IOException {
         byte[] bytes = "\nflaky a.ATest#x  # café\n".getBytes(ISO_8859_1);
         Path file = Files.write(top.resolve(AcceptedTests.FILE), bytes);
+        assertThat(new AcceptedFile(top).entries()).hasSize(1);
         assertThatThrownBy(() -> AcceptedFile.update(top, contents -> {}))
-                .hasMessage("Cannot read " + file + ": line 2: the text is not valid UTF-8; save the file as UTF-8");
+                .hasMessage("Cannot update " + file + ": line 2: the text is not valid UTF-8; save the file as UTF-8");
         assertThat(file).hasBinaryContent(bytes);
     }
 
