@@ -193,7 +193,7 @@ class RegressionPlanTest {
         String saved =
                 Files.readString(Path.of("target/sim", ReplayLine.nameOf(Samples.class) + ".upgrades", "1.plan"));
         assertThat(saved).contains(" deploy ", currentVersion());
-        Files.writeString(PLAN, saved.replace(currentVersion(), ""));
+        Files.writeString(PLAN, saved.replace(currentVersion(), "").replaceAll("fault \\d+ (?!deploy).*\n", ""));
 
         assertThat(SAMPLES.results("upgrades").get(0)).startsWith("SUCCESSFUL");
     }
