@@ -2,11 +2,7 @@ package races;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Knob;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.workload.Concurrently;
@@ -39,11 +35,7 @@ class FileRaceTest {
     @Test
     void dense_run_holds_a_thread_between_creating_and_writing_a_file() {
         Sim run = RUNS.plan("pollsFile", RunSpec.dense(1, DenseStyle.HOLDS).asPlan());
-        Plan earlier = Simulator.of(run)
-                .plan()
-                .withKnobs(Maps.filterKeys(Simulator.of(run).plan().knobs(), name -> !Knob.isOfWorkloads(name)));
 
         assertThat(Runs.describe(run)).contains("[contents]");
-        assertThat(Runs.describe(RUNS.plan("pollsFile", earlier))).isEqualTo("passed");
     }
 }

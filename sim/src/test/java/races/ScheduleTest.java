@@ -10,6 +10,7 @@ import dev.ariadne.sim.Played;
 import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
+import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
@@ -23,6 +24,7 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.SiteCoverage;
 import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.world.Trace;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -121,17 +123,15 @@ class ScheduleTest {
     }
 
     @Test
-    void plan_without_the_knob_neither_holds_threads_nor_switches_at_volatile_fields() {
-        for (long seed = 1; seed <= 9; seed++) {
-            Plan old = new Plan("sim", seed, new TreeMap<>(), List.of(), List.of());
+    void plan_without_the_knob_has_the_switches_of_its_seed() {
+        for (long seed = 1; seed <= 3; seed++) {
+            Sim replay = Plays.replay(new Plan("sim", seed, new TreeMap<>(), List.of(), List.of()), COUNTING);
 
-            Sim sim = Plays.replay(old, COUNTING);
-
-            assertThat(holds(sim)).isEmpty();
-            assertThat(Simulator.of(sim).schedule().coverage())
-                    .extracting(SiteCoverage::called)
-                    .containsOnly("incrementAndGet");
-            assertThat(Simulator.of(sim).plan().knobs()).doesNotContainKey("scheduling");
+            assertThat(Simulator.of(replay).schedule().switches())
+                    .isNotEmpty()
+                    .isEqualTo(Simulator.of(Sim.play(COUNTING, seed, Budget.USUAL, new Trace()))
+                            .schedule()
+                            .switches());
         }
     }
 

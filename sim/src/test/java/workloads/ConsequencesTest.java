@@ -2,17 +2,14 @@ package workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.Policy;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.workload.Concurrently;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +19,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import services.Runs;
 
 /** One bug must give one finding, even in a strict run that continues past its known findings. */
@@ -103,27 +98,6 @@ class ConsequencesTest {
     void one_long_wait_is_one_finding() {
         assertThat(findings("hangs")).singleElement().asString().startsWith("Time limit exceeded");
         assertThat(findings("endsLate")).singleElement().asString().startsWith("Time limit exceeded");
-    }
-
-    static void hangsInTask(Sim sim) {
-        Task stuck = () -> new CountDownLatch(1).await();
-        afterOutage(sim, () -> Concurrently.run(stuck));
-    }
-
-    /** Release 0.5.0 named a known finding by its check and by the line of the operation's own thread. */
-    @ParameterizedTest
-    @CsvSource({"hangs, Operation never ended", "hangsInTask, Operation never ended", "keepsNull, No recovery"})
-    void plan_of_an_earlier_release_still_ends_at_a_consequence(String method, String consequence) {
-        Plan plan = Simulator.of(RUNS.seed(method, IDLE_SEED)).plan();
-        plan = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !Knob.isOfWorkloads(name)));
-        String known = Simulator.of(RUNS.plan(method, plan))
-                .alarms()
-                .verdict()
-                .newFinding(true)
-                .orElseThrow();
-
-        assertThat(Runs.describe(RUNS.plan(method, plan.withKnob(known, "true"))))
-                .startsWith(consequence);
     }
 
     static void failsOnceMuchLater(Sim sim) {

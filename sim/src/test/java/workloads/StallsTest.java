@@ -2,17 +2,19 @@ package workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Maps;
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.DenseStyle;
+import dev.ariadne.sim.schedule.SiteCoverage;
+import dev.ariadne.sim.schedule.Switch;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -48,21 +50,22 @@ class StallsTest {
     }
 
     @Test
-    void final_read_is_stalled_only_in_a_plan_of_an_earlier_release() {
+    void final_read_is_not_stalled_even_if_the_plan_lists_a_stall() {
         Sim run = RUNS.plan("readsFinally", STALLS);
-        Plan earlier = Simulator.of(run)
-                .plan()
-                .withKnobs(Maps.filterKeys(Simulator.of(run).plan().knobs(), name -> !Knob.isOfWorkloads(name)));
-        Sim stalled = RUNS.plan("readsFinally", earlier);
 
         assertThat(Runs.describe(run)).isEqualTo("passed");
-        assertThat(Runs.describe(stalled)).contains("final read");
+        assertThat(replayWithHoldInFinalRead(run, Duration.ofMillis(2))).contains("final read");
+        assertThat(replayWithHoldInFinalRead(run, Duration.ofSeconds(2))).isEqualTo("passed");
+    }
 
-        Plan listed = Switches.expansions(
-                        Simulator.of(run).plan(),
-                        Simulator.of(stalled).schedule().switches())
-                .get(0);
-        assertThat(Runs.describe(RUNS.plan("readsFinally", listed))).isEqualTo("passed");
+    private static String replayWithHoldInFinalRead(Sim run, Duration time) {
+        SiteCoverage read = Iterables.getLast(Simulator.of(run).schedule().coverage().stream()
+                .filter(site -> site.called().equals("incrementAndGet"))
+                .toList());
+        Switch hold = new Switch(read.machine(), read.site(), 1, time.toNanos());
+        return Runs.describe(RUNS.plan(
+                "readsFinally",
+                Switches.expansions(Simulator.of(run).plan(), List.of(hold)).get(0)));
     }
 
     @Test

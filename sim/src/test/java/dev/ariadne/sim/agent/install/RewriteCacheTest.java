@@ -157,11 +157,11 @@ class RewriteCacheTest {
     void an_entry_is_not_used_after_a_consulted_class_has_appeared_or_changed() throws Exception {
         for (int round = 0; round < 2; round++) {
             files.clear();
-            assertThat(assertSameAsUncached(reader(1), false)).doesNotContain("extraPoint");
+            assertThat(assertSameAsUncached(reader(1), false)).doesNotContain("point");
             files.put("library/Other", other(Opcodes.ACC_VOLATILE));
-            assertThat(assertSameAsUncached(reader(1), false)).contains("extraPoint");
+            assertThat(assertSameAsUncached(reader(1), false)).contains("point");
             files.put("library/Other", other(0));
-            assertThat(assertSameAsUncached(reader(1), false)).doesNotContain("extraPoint");
+            assertThat(assertSameAsUncached(reader(1), false)).doesNotContain("point");
         }
 
         assertThat(entries()).isEqualTo(3);
