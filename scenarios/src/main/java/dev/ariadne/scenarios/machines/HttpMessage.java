@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.FullHttpMessage;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpObjectDecoder;
 import io.netty.handler.codec.http.HttpRequest;
@@ -71,13 +72,20 @@ public record HttpMessage(String head, Bytes body) {
             channel.config().setAllocator(new UnpooledByteBufAllocator(false, /* disableLeakDetector= */ true));
         }
 
+        /** The service on {@code Replica} receives its values, which can be large, in the start line. */
+        private static HttpDecoderConfig unlimited() {
+            return new HttpDecoderConfig()
+                    .setMaxInitialLineLength(Integer.MAX_VALUE)
+                    .setMaxHeaderSize(Integer.MAX_VALUE);
+        }
+
         public static Parser ofRequests() {
-            return new Parser(new HttpRequestDecoder());
+            return new Parser(new HttpRequestDecoder(unlimited()));
         }
 
         /** @param omitsBodies whether the messages are responses to HEAD */
         static Parser ofResponses(boolean omitsBodies) {
-            return new Parser(new HttpResponseDecoder() {
+            return new Parser(new HttpResponseDecoder(unlimited()) {
                 @Override
                 protected boolean isContentAlwaysEmpty(io.netty.handler.codec.http.HttpMessage message) {
                     return omitsBodies || super.isContentAlwaysEmpty(message);

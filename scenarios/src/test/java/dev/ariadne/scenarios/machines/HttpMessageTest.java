@@ -64,4 +64,13 @@ class HttpMessageTest {
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body().toUtf8()).isEqualTo("hello, world");
     }
+
+    @Test
+    void start_line_can_contain_a_large_value() {
+        String target = "/key?expect=" + "v".repeat(100_000);
+        byte[] request = ("PUT " + target + " HTTP/1.1\r\n\r\n").getBytes(ISO_8859_1);
+
+        assertThat(HttpMessage.Parser.ofRequests().add(request, request.length).startLine())
+                .contains(target);
+    }
 }
