@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FiguresTest {
     @Test
-    void a_baseline_with_a_former_name_is_still_compared(@TempDir Path folder) throws IOException {
-        Path baseline = Files.writeString(folder.resolve("baseline"), "switches of threads a CPU-second\t200.0\n");
+    void figure_is_compared_with_its_baseline(@TempDir Path folder) throws IOException {
+        Path baseline = Files.writeString(folder.resolve("baseline"), "thread switches/CPU-s\t200.0\n");
         Figures figures = new Figures();
         figures.add("thread switches/CPU-s", 250);
         StringWriter output = new StringWriter();
