@@ -16,6 +16,7 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.HttpScript;
 import dev.ariadne.sim.workload.Workload;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -35,10 +36,11 @@ import services.Runs;
 class ScriptExcusesTest {
     private static final Runs RUNS = new Runs(ScriptExcusesTest.class);
 
-    /** Keeps its keys in memory, and sends each body in two parts without a length. Only the paths with "broken" or "lagging" have bugs. */
+    /** Keeps its keys in memory, and sends each body in two parts without a length. Only the paths with "broken", "headed" or "lagging" have bugs. */
     public static final class Memory {
         private static final Set<String> keys = new HashSet<>();
         private static int laggingReads;
+        private static int headedReads;
 
         public static void main(String[] arguments) throws Exception {
             try (ServerSocket server = new ServerSocket(80)) {
@@ -59,6 +61,9 @@ class ScriptExcusesTest {
                     .toList();
             String[] words = head.get(0).split(" ", -1);
             String status = statusOf(words[0], words[1]);
+            if (words[1].equals("/headed") && !(++headedReads == 3 && new File("omitted").createNewFile())) {
+                status += "\r\nX-Id: 1";
+            }
             OutputStream out = socket.getOutputStream();
             out.write(("HTTP/1.1 " + status + "\r\nConnection: close\r\n\r\n{\"ok\":").getBytes(UTF_8));
             Thread.sleep(5);
@@ -138,6 +143,15 @@ class ScriptExcusesTest {
     @SimTest(seeds = 1, strict = true)
     void crash_explains_a_truncated_body(Sim sim) {
         runWithRestart(sim, "GET", script().get("/status").expectJson("/ok", "true"));
+    }
+
+    static void missingHeaderDuringCrash(Sim sim) {
+        runWithRestart(sim, "GET", script().get("/headed").saveHeader("key", "X-Id"));
+    }
+
+    @Test
+    void crash_does_not_explain_a_missing_header() {
+        assertThat(RUNS.failure("missingHeaderDuringCrash")).contains("AssertionError", "has no header X-Id");
     }
 
     static void truncatedWithoutCrash(Sim sim) {

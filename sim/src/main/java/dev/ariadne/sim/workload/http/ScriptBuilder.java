@@ -212,6 +212,7 @@ public final class ScriptBuilder {
     }
 
     public void saveHeader(String name, String header) {
+        previous("saveHeader").savedHeaders.add(header);
         boolean isLocation = header.matches("(?i)(content-)?location");
         save(
                 "saveHeader",

@@ -22,6 +22,7 @@ final class ScriptRequest {
     final String body;
     final Map<String, String> headers = new LinkedHashMap<>();
     final List<Check> checks = new ArrayList<>();
+    final List<String> savedHeaders = new ArrayList<>();
 
     /** The statuses that the test expects. If there are none, any status from 200 to 299 is a success. */
     final Set<Integer> statuses = new TreeSet<>();
@@ -84,6 +85,16 @@ final class ScriptRequest {
 
     boolean accepts(int status) {
         return statuses.isEmpty() ? status / 100 == 2 : statuses.contains(status);
+    }
+
+    /** Returns whether a mismatch may concern only a body that the end of its connection has cut short. */
+    boolean mayBeTruncated(Response response) {
+        return accepts(response.status())
+                && response.endsWithItsConnection()
+                && !method.equals("HEAD")
+                && savedHeaders.stream()
+                        .allMatch(name ->
+                                !response.headers().firstValue(name).orElse("").isEmpty());
     }
 
     /** Applies the checks in order, and returns the first mismatch. */

@@ -215,10 +215,7 @@ public final class ScriptRunner {
             if (mismatch.isEmpty() || (isRepeated && request.isDelete() && response.isNotFound())) {
                 succeeded(request, response, progress);
                 return;
-            } else if (request.accepts(response.status())
-                    && response.endsWithItsConnection()
-                    && !request.method.equals("HEAD")
-                    && context.hasRestartedSince(sent)) {
+            } else if (request.mayBeTruncated(response) && context.hasRestartedSince(sent)) {
                 throw new IOException(response + ", but the end of a process may have truncated that body.");
             } else if (!request.isEventual) {
                 throw rejected(request, response, mismatch.get(), progress, isRepeated);
