@@ -1,6 +1,5 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.batch.Diagnoser;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
@@ -115,7 +114,7 @@ final class VariedSearch {
         String reason =
                 failed.headline() + ". " + describe(RunSpec.variationsUsedIn(SavedPlans.of(diagnosis.failed())));
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
-        Outcome outcome = settings.ofVariedFailure == Severity.FAILURE ? Outcome.SEED : Outcome.PASSED;
+        Outcome outcome = settings.isStrict ? Outcome.SEED : Outcome.PASSED;
         return Optional.of(FailureAnalysis.verdict(outcome, reason, failed, simulation, diagnosis, report));
     }
 

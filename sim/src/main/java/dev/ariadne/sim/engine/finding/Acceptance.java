@@ -65,10 +65,9 @@ public final class Acceptance {
         if (runner.isUsersTest()) {
             entries.addAll(new AcceptedFile(top).findings());
         }
-        entries.removeIf(
-                entry -> !entry.test().equals(test) || (entry.scope() != null && !scope.equals(entry.scope())));
+        entries.removeIf(entry -> !entry.isOfTest(test, scope));
         if (replayed != null) {
-            entries.removeIf(entry -> entry.id().equals(replayed) || entry.id().equals(replayed.withAnyEvidence()));
+            entries.removeIf(entry -> entry.names(replayed));
         }
         entries.sort(Comparator.comparing((AcceptedFinding entry) -> entry.id().isWildcard())
                 .thenComparing(AcceptedFinding::isImprecise));
@@ -94,10 +93,7 @@ public final class Acceptance {
             return Stream.empty(); // the plan and an entry may name one finding with the IDs of different versions
         }
         return entries.stream()
-                .filter(entry -> entry.isImprecise()
-                        ? occurrence.isNamedBy(entry.id())
-                        : entry.id().equals(occurrence.id())
-                                || entry.id().equals(occurrence.id().withAnyEvidence()));
+                .filter(entry -> entry.isImprecise() ? occurrence.isNamedBy(entry.id()) : entry.names(occurrence.id()));
     }
 
     /** Returns whether the file names an occurrence, even if the qualifier {@code after-faults} excludes it. */

@@ -138,9 +138,7 @@ public final class AcceptedFile {
 
     /** Returns whether an entry names a finding, exactly or with an asterisk. */
     public boolean listsFinding(String test, String scope, FindingId id) {
-        return findings().stream()
-                .filter(entry -> entry.test().equals(test) && (entry.scope() == null || scope.equals(entry.scope())))
-                .anyMatch(entry -> entry.id().equals(id) || entry.id().equals(id.withAnyEvidence()));
+        return findings().stream().anyMatch(entry -> entry.isOfTest(test, scope) && entry.names(id));
     }
 
     /** Adds a finding without qualifiers. */

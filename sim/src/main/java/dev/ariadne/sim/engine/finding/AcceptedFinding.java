@@ -51,6 +51,16 @@ record AcceptedFinding(
         return scope == null && !id.isWildcard();
     }
 
+    /** Returns whether this entry applies to a test. An entry without a scope applies to every test with its name. */
+    boolean isOfTest(String name, String scopeOfTest) {
+        return test.equals(name) && (scope == null || scope.equals(scopeOfTest));
+    }
+
+    /** Returns whether this entry names a finding, exactly or with an asterisk. */
+    boolean names(FindingId finding) {
+        return id.equals(finding) || id.equals(finding.withAnyEvidence());
+    }
+
     /** Returns whether both entries name the same finding of the same test. */
     boolean isFor(AcceptedFinding other) {
         return test.equals(other.test) && id.equals(other.id) && Objects.equals(scope, other.scope);
