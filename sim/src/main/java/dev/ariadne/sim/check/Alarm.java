@@ -1,5 +1,6 @@
 package dev.ariadne.sim.check;
 
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,16 @@ public final class Alarm extends AssertionError {
 
     /** Replaces the {@link Wording} of this alarm, or is empty. */
     String identity = "";
+
+    /** The name and the alarm under which version 0.7.0 reported this failure, if they gave it another ID. */
+    private transient @Nullable Former former;
+
+    public record Former(String title, Alarm alarm) {}
+
+    /** Creates an alarm that belongs to no line of code. */
+    public Alarm(String detail) {
+        this(detail, new StackTraceElement[0], null);
+    }
 
     public Alarm(String detail, StackTraceElement[] stack, @Nullable Throwable cause) {
         super(detail, cause);
@@ -24,5 +35,15 @@ public final class Alarm extends AssertionError {
     public Alarm identifiedBy(String text) {
         identity = text;
         return this;
+    }
+
+    /** Lets the entries that users have stored for another title and alarm accept this alarm, until {@code -Dsim.accept} replaces them. */
+    public Alarm formerly(String title, Alarm alarm) {
+        former = new Former(title, alarm);
+        return this;
+    }
+
+    public Optional<Former> former() {
+        return Optional.ofNullable(former);
     }
 }

@@ -93,7 +93,9 @@ public final class Acceptance {
             return Stream.empty(); // the plan and an entry may name one finding with the IDs of different versions
         }
         return entries.stream()
-                .filter(entry -> entry.isImprecise() ? occurrence.isNamedBy(entry.id()) : entry.names(occurrence.id()));
+                .filter(entry -> entry.isImprecise()
+                        ? occurrence.isNamedBy(entry.id())
+                        : occurrence.isNamedExactlyBy(entry.id()));
     }
 
     /** Returns whether the file names an occurrence, even if the qualifier {@code after-faults} excludes it. */

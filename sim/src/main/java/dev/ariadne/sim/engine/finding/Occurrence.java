@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.finding;
 
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.PassedFinding;
 import dev.ariadne.sim.check.Violation;
@@ -77,7 +78,23 @@ public record Occurrence(
 
     /** Returns whether an ID names this occurrence. The ID may be a wildcard, or come from version 0.6.0. */
     public boolean isNamedBy(FindingId other) {
-        return List.of(id, idOfWording, id.withAnyEvidence()).contains(other);
+        return idOfWording.equals(other) || isNamedExactlyBy(other);
+    }
+
+    /** Returns whether an ID of version 0.7.0 or later names this occurrence. The ID may be a wildcard. */
+    boolean isNamedExactlyBy(FindingId other) {
+        return Stream.concat(Stream.of(id), formerId().stream())
+                .anyMatch(each -> each.equals(other) || each.withAnyEvidence().equals(other));
+    }
+
+    private Optional<FindingId> formerId() {
+        return (failure.where() instanceof Alarm alarm ? alarm.former() : Optional.<Alarm.Former>empty())
+                .map(former -> FindingId.of(new SeedFailure(
+                        failure.seed(),
+                        "",
+                        new Violation(
+                                former.title(), 0, String.valueOf(former.alarm().getMessage())),
+                        former.alarm())));
     }
 
     public boolean is(PassedFinding.Kind kind) {
