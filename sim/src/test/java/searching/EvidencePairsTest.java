@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -163,6 +164,27 @@ class EvidencePairsTest {
             sim.run();
         }
 
+        @SimTest(seeds = 1)
+        void race_adds_a_short_or_a_doubled_charge(Sim sim) {
+            List<Map<String, String>> rows = new CopyOnWriteArrayList<>();
+            sim.workload("app", id -> {
+                        Map<String, String> charge = Map.of("name", id, "cents", "500");
+                        if (!rows.contains(charge)) {
+                            Thread.sleep(1);
+                            synchronized (rows) {
+                                rows.add(
+                                        rows.contains(charge)
+                                                ? Map.of("name", id, "cents", isNew ? "1000" : "5")
+                                                : charge);
+                            }
+                        }
+                    })
+                    .threads(1)
+                    .checkingEffects()
+                    .observing(() -> List.of(Table.of("charge", rows)));
+            sim.run();
+        }
+
         @SimTest(seeds = 2)
         @SuppressWarnings({"ModifiedButNotUsed", "AddressSelection"}) // the list keeps the leaked files reachable
         void one_or_another_file_leaks(Sim sim) {
@@ -202,6 +224,7 @@ class EvidencePairsTest {
                 "order_unpaid_or_refunded",
                 "one_or_another_endpoint_stays_down",
                 "race_corrupts_one_or_another_column",
+                "race_adds_a_short_or_a_doubled_charge",
                 "one_or_another_file_leaks"
             })
     void accepted_bug_stays_accepted_on_new_seeds_and_does_not_hide_the_other_one(String sample, @TempDir Path top)

@@ -1,19 +1,42 @@
 package dev.ariadne.sim.effects;
 
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.observe.WrongData;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One kind of wrong or doubtful data in a run.
  *
  * @param step the request that the report names
  * @param identity names the request and the tables. Version 0.6.0 identified a finding by this text, so it must not change.
+ * @param former null if version 0.7.0 gave this difference the same ID
  */
 @Internal
-public record Difference(int step, String identity, Evidence evidence, WrongData data) {
+public record Difference(
+        int step,
+        String identity,
+        Evidence evidence,
+        WrongData data,
+        @Nullable Former former) {
+    /** The parts of the ID that version 0.7.0 gave a difference. Users keep that ID in their accepted findings. */
+    public record Former(String title, int step, Evidence evidence) {
+        static Former failure(int step, Evidence evidence) {
+            return new Former(GenericCheck.WRONG_DATA.title, step, evidence);
+        }
+    }
+
+    Difference(int step, String identity, Evidence evidence, WrongData data) {
+        this(step, identity, evidence, data, null);
+    }
+
+    Difference formerly(Former old) {
+        return new Difference(step, identity, evidence, data, old);
+    }
+
     /**
      * Returns a difference that has no table of rows.
      *

@@ -50,7 +50,7 @@ final class Differences {
                 .filter(group ->
                         !group.contains(byHeadline.get(headline(group.get(0))).get(0)));
         return Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
-                .map(group -> describe(group, headline(group.get(0)), evidenceOf(group.get(0))))
+                .map(this::describeFailure)
                 .toList();
     }
 
@@ -70,7 +70,17 @@ final class Differences {
         return all;
     }
 
+    private Difference describeFailure(List<Case> group) {
+        Case first = group.get(0);
+        Difference difference = describe(group, headline(first), evidenceOf(first));
+        return difference.formerly(Difference.Former.failure(difference.step(), evidenceWithoutAmounts(first)));
+    }
+
     private Evidence evidenceOf(Case found) {
+        return evidenceWithoutAmounts(found).and(found.diff.evidenceOfAmounts());
+    }
+
+    private Evidence evidenceWithoutAmounts(Case found) {
         return Evidence.of(Evidence.Kind.REQUEST, subjectOf(found)).and(found.diff.evidence());
     }
 

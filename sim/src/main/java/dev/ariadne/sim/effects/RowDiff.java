@@ -27,6 +27,9 @@ final class RowDiff {
 
     final List<Line> lines = new ArrayList<>();
 
+    private final Counts expected;
+    private final List<Row> extraRows;
+
     /** The kinds of differences, each with the words that precede its tables in a sentence. */
     enum Kind {
         EXTRA("extra rows in "),
@@ -78,6 +81,8 @@ final class RowDiff {
             changed.ifPresent(added::remove);
         }
         added.forEach(row -> addCounts(Kind.EXTRA, row, before, after));
+        expected = before;
+        extraRows = added;
     }
 
     private static RowChange changeOfCell(Row before, Row after, String column) {
@@ -136,6 +141,29 @@ final class RowDiff {
     /** Returns the tables, the columns and the directions of the differences, regardless of how many rows have them. */
     Evidence evidence() {
         return Evidence.ofAll(lines.stream().map(Line::evidence).toList());
+    }
+
+    /** Says how each amount of the extra rows differs from the expected one, because a short refund and a doubled refund are different bugs. */
+    Evidence evidenceOfAmounts() {
+        List<Evidence> amounts = new ArrayList<>();
+        for (Row extra : extraRows) {
+            extra.cells().forEach((column, value) -> {
+                if (StoredRow.isAmount(column, value)) {
+                    closestExpectedRow(extra, column)
+                            .map(row -> Direction.ofValues(value, row.wholeValueOf(column)))
+                            .ifPresent(direction -> amounts.add(evidenceOf(extra.table(), column, direction)));
+                }
+            });
+        }
+        return Evidence.ofAll(amounts);
+    }
+
+    /** Returns the most similar row that has a column. It may belong to another table, as the charge of a refund does. */
+    private Optional<Row> closestExpectedRow(Row extra, String column) {
+        return expected.rows()
+                .filter(row -> row.isWhole() && row.cells().containsKey(column))
+                .min(Comparator.comparing((Row row) -> !row.table().equals(extra.table()))
+                        .thenComparingInt(row -> row.differences(extra).size()));
     }
 
     private static String count(Row row, BigDecimal count) {

@@ -3,6 +3,7 @@ package dev.ariadne.sim.effects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.text.BinaryText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -153,21 +155,46 @@ class DecodingTest {
                 .isEmpty();
     }
 
-    private static List<String> differencesOfRefunds(int... amounts) {
-        return differences(app -> {
-            List<String> refunded = new ArrayList<>();
-            app.handlers.add(operation -> {
-                if (!app.has("orders", operation.id)) {
-                    app.insert("stub", "path", "/charges", "body", "order=" + operation.id + "&amount=20");
-                    for (int amount : app.isHit ? amounts : new int[0]) {
-                        app.insert("stub", "path", "/refunds", "body", "order=" + operation.id + "&amount=" + amount);
-                        refunded.add(operation.id);
-                    }
-                    app.insert("orders", "name", operation.id, "status", app.isHit ? "REFUNDED" : "PAID");
-                }
-                return app.isHit ? 500 : refunded.contains(operation.id) ? 409 : 200;
-            });
-        });
+    private static List<Difference> differencesOfRefunds(int... amounts) {
+        return FakeService.check(app -> {
+                    List<String> refunded = new ArrayList<>();
+                    app.handlers.add(operation -> {
+                        if (!app.has("orders", operation.id)) {
+                            app.insert("stub", "path", "/charges", "body", "order=" + operation.id + "&amount=20");
+                            for (int amount : app.isHit ? amounts : new int[0]) {
+                                app.insert(
+                                        "stub",
+                                        "path",
+                                        "/refunds",
+                                        "body",
+                                        "order=" + operation.id + "&amount=" + amount);
+                                refunded.add(operation.id);
+                            }
+                            app.insert("orders", "name", operation.id, "status", app.isHit ? "REFUNDED" : "PAID");
+                        }
+                        return app.isHit ? 500 : refunded.contains(operation.id) ? 409 : 200;
+                    });
+                })
+                .differences();
+    }
+
+    @Test
+    void short_doubled_and_repeated_refunds_have_different_evidence_but_the_same_former_id() {
+        List<Difference> found = Stream.of(new int[] {5}, new int[] {40}, new int[] {20, 20})
+                .map(amounts -> Iterables.getOnlyElement(differencesOfRefunds(amounts)))
+                .toList();
+
+        assertThat(found)
+                .map(Difference::evidence)
+                .doesNotHaveDuplicates()
+                .doesNotContain(found.get(0).former().evidence());
+        assertThat(found).map(Difference::former).containsOnly(found.get(0).former());
+        assertThat(differencesOfRefunds(7))
+                .map(Difference::evidence)
+                .containsExactly(found.get(0).evidence());
+        assertThat(differencesOfRefunds(20, 20, 20))
+                .map(Difference::evidence)
+                .containsExactly(found.get(2).evidence());
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload.checks;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Observation;
@@ -241,11 +242,17 @@ public final class CheckedLoad {
 
     private void report(GenericCheck kind, Difference difference, Observation.Certainty certainty) {
         load.harness().world().trace().attach(difference.data());
-        Alarm alarm = new Alarm(difference.data().detail(), stackOf(difference.step()), null)
-                .identifiedBy(difference.identity());
-        load.harness()
-                .alarms()
-                .report(new Observation.OfCheck(kind, difference.evidence().attachTo(alarm), certainty));
+        Alarm alarm = alarmOf(difference, difference.step(), difference.evidence());
+        Difference.Former former = difference.former();
+        if (former != null) {
+            alarm.formerly(former.title(), alarmOf(difference, former.step(), former.evidence()));
+        }
+        load.harness().alarms().report(new Observation.OfCheck(kind, alarm, certainty));
+    }
+
+    private Alarm alarmOf(Difference difference, int step, Evidence evidence) {
+        return evidence.attachTo(
+                new Alarm(difference.data().detail(), stackOf(step), null).identifiedBy(difference.identity()));
     }
 
     private StackTraceElement[] stackOf(int step) {
