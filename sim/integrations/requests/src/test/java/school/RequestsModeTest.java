@@ -100,7 +100,7 @@ class RequestsModeTest {
                 .as("the finding in the guide")
                 .contains(find("(?s)( +Wrong data.*?)\n\n", guide).stripIndent());
 
-        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
+        assertThat(summary().lines().filter(line -> line.matches("Wrong data.*")))
                 .containsExactlyInAnyOrder(
                         "Wrong data: a race of two requests POST /points/{course} leaves wrong values in course.",
                         "Wrong data: a race of two requests POST /seats leaves extra rows in seat.",
@@ -245,35 +245,36 @@ class RequestsModeTest {
     }
 
     @Test
-    void toggle_is_a_question_and_a_finding_omits_the_rows_of_an_unrelated_job() throws IOException {
+    void toggle_is_not_checked_and_a_finding_omits_the_rows_of_an_unrelated_job() throws IOException {
         assertThat(run(Examples.Misleading.class)).isEmpty();
 
-        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
-                .containsExactlyInAnyOrder(
-                        "Doubtful data: a race of two requests POST /fee leaves wrong values in fee.",
-                        "Wrong data: a race of two requests POST /loans leaves wrong values in course.");
-        assertThat(summary()).contains("A repetition undoes this request");
+        assertThat(summary().lines().filter(line -> line.matches("Wrong data.*")))
+                .containsExactly("Wrong data: a race of two requests POST /loans leaves wrong values in course.");
+        assertThat(summary())
+                .contains("wrong values in fee after a race of two requests POST /fee, because a repetition undoes");
     }
 
     @Test
-    void other_order_of_new_keys_is_a_question_and_a_history_in_memory_is_not_compared() throws IOException {
+    void other_order_of_new_keys_and_a_history_in_memory_are_not_compared() throws IOException {
         assertThat(run(Examples.Varying.class)).isEmpty();
 
-        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data: a race.*")))
-                .containsExactly(
-                        "Doubtful data: a race of two requests POST /catalogue leaves wrong values in course.");
-        assertThat(summary()).contains("Only the keys of new rows differ", "POST /visits (1 of 1 call");
+        assertThat(summary().lines().filter(line -> line.matches("Wrong data: a race.*")))
+                .isEmpty();
+        assertThat(summary())
+                .contains("POST /catalogue, because only the keys of new rows differ", "POST /visits (1 of 1 call");
     }
 
     @Test
-    void rejection_in_a_body_and_gap_in_a_log_are_questions_but_a_duplicate_in_a_key_is_wrong() throws IOException {
+    void rejection_in_a_body_and_gap_in_a_log_are_not_checked_but_a_duplicate_in_a_key_is_wrong() throws IOException {
         assertThat(run(Examples.Excusable.class)).isEmpty();
 
-        assertThat(summary().lines().filter(line -> line.matches("(Wrong|Doubtful) data.*")))
-                .containsExactlyInAnyOrder(
-                        "Wrong data: a race of two requests POST /users leaves wrong values in user_role.",
-                        "Doubtful data: a race of two requests POST /form leaves wrong values in course.",
-                        "Doubtful data: a failure between the commits of POST /waiver leaves too few rows in audit_log.");
+        assertThat(summary().lines().filter(line -> line.matches("Wrong data.*")))
+                .containsExactly("Wrong data: a race of two requests POST /users leaves wrong values in user_role.");
+        assertThat(summary())
+                .containsSubsequence(
+                        "Not checked: A correct service can have these differences too.",
+                        "wrong values in course after a race of two requests POST /form, because the response",
+                        "too few rows in audit_log after a failure between the commits of POST /waiver, because");
     }
 
     @Test
@@ -299,7 +300,7 @@ class RequestsModeTest {
         System.clearProperty("school.changed");
 
         assertThat(run(Examples.Enrolment.class, optionsOf("Verify", report))).isEmpty();
-        assertThat(console()).contains("is verified.", "still have accepted findings or questions: " + remaining + ".");
+        assertThat(console()).contains("is verified.", "still have accepted findings: " + remaining + ".");
     }
 
     @Test

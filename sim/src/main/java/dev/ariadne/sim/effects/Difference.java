@@ -29,7 +29,7 @@ public record Difference(
         }
     }
 
-    Difference(int step, String identity, Evidence evidence, WrongData data) {
+    public Difference(int step, String identity, Evidence evidence, WrongData data) {
         this(step, identity, evidence, data, null);
     }
 

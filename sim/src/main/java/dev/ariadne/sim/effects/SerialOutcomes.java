@@ -6,7 +6,6 @@ import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.SetMultimap;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.thread.SimThread;
 import java.math.BigDecimal;
@@ -72,17 +71,16 @@ public final class SerialOutcomes {
     /**
      * Rows that equal those of no serial order.
      *
-     * @param check either wrong or doubtful data
      * @param columns the columns that have wrong values, each with its current mask
+     * @param excuse says why a correct service can leave these rows, so that they count as not compared; null for wrong data
      */
-    public record Mismatch(GenericCheck check, Difference difference, List<ColumnMask> columns) {
-        public boolean isQuestion() {
-            return check == GenericCheck.DOUBTFUL_DATA;
-        }
-    }
+    public record Mismatch(
+            Difference difference,
+            List<ColumnMask> columns,
+            @Nullable String excuse) {}
 
     /**
-     * The facts about an experiment that can turn wrong data into a question.
+     * The facts about an experiment that can excuse its rows.
      *
      * @param statements the SQL of the first request, which suggests the purpose of a table and the columns of a missing constraint
      * @param ordersIfRejected the orders that are permitted if a request with an unusual response was rejected, despite its status
@@ -165,9 +163,10 @@ public final class SerialOutcomes {
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
-            Optional<String> doubt = doubtAboutOrder(actual, permitted, circumstances.ordersIfRejected, compared)
-                    .or(() -> doubtAbout(closest.diff, end, circumstances));
-            return Optional.of(mismatchOf(closest, doubt, wrongColumnsOf(closest.expected, actual)));
+            Optional<String> excuse = excuseOfOrder(actual, permitted, circumstances.ordersIfRejected, compared)
+                    .or(() -> excuseOfTables(closest.diff, end, circumstances));
+            return Optional.of(
+                    new Mismatch(describe(closest), wrongColumnsOf(closest.expected, actual), excuse.orElse(null)));
         });
     }
 
@@ -194,29 +193,24 @@ public final class SerialOutcomes {
     }
 
     /** Says why the rows may be right although they equal no permitted order, if there is a reason. */
-    private Optional<String> doubtAboutOrder(
+    private Optional<String> excuseOfOrder(
             Counts actual, List<String> permitted, List<String> ordersIfRejected, UnaryOperator<Counts> compared) {
         Predicate<Counts> isActual =
                 sample -> compared.apply(sample).minus(actual).isEmpty();
         if (ordersIfRejected.stream().flatMap(this::samplesOf).anyMatch(isActual)) {
-            return Optional.of(
-                    "One request had no effect, and its response differs from all its serial responses."
-                            + " This is harmless if that response reports an error despite its status. Otherwise, a write is lost.");
+            return Optional.of("the response of the request without an effect may report an error despite its status");
         }
         // Two racing toggles, such as two likes in Iced Latte, count as one. A lost addition also equals a single
         // request, but a third addition does not restore that result.
         if (samplesOf(A_ALONE).anyMatch(isActual) && repetitions.stream().anyMatch(isActual)) {
-            return Optional.of(
-                    "A repetition undoes this request, and the race has the effect of a single request."
-                            + " This is harmless if a double click may count once. If the request should not be a toggle, the expected rows show a bug.");
+            return Optional.of("a repetition undoes the request, and a double click may count once");
         }
         // Klaw derives its keys from the restored rows, so they do not vary between equal runs as other generated keys
         // do.
         if (permitted.stream()
                 .flatMap(this::samplesOf)
                 .anyMatch(sample -> isRenumbering(compared.apply(sample), actual))) {
-            return Optional.of(
-                    "Only the keys of new rows differ from a serial order. This is harmless if those numbers may have gaps and any order.");
+            return Optional.of("only the keys of new rows differ");
         }
         return Optional.empty();
     }
@@ -325,21 +319,19 @@ public final class SerialOutcomes {
         return orphans;
     }
 
-    /** Says when a difference is harmless and when it is a bug. Returns nothing if it is certainly a bug. */
-    private Optional<String> doubtAbout(RowDiff diff, List<Table> end, Circumstances circumstances) {
+    /** Says why the tables of a difference may be right, if there is a reason. */
+    private Optional<String> excuseOfTables(RowDiff diff, List<Table> end, Circumstances circumstances) {
         List<String> statements = circumstances.statements;
         if (circumstances.hasIgnoredFailure
                 && diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED).isEmpty()
                 && diff.tables(RowDiff.Kind.MISSING).stream().allMatch(table -> isLog(table, statements))) {
-            return Optional.of("The service has ignored the failure."
-                    + " This is harmless if the log may have gaps. It is a bug if each change needs its row.");
+            return Optional.of("the service has ignored the failure, and a log may have gaps");
         } else if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
             return Optional.empty();
         }
         Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);
         if (extra.stream().allMatch(table -> isLog(table, statements))) {
-            return Optional.of(
-                    "This is harmless if the table logs attempts. It is a bug if each row must stand for one change.");
+            return Optional.of("a log may record each attempt");
         } else if (!schema.isGenerated) {
             return Optional.empty();
         }
@@ -361,9 +353,8 @@ public final class SerialOutcomes {
         }
         return constraints.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "The schema of this test is generated. This is harmless if the production schema has the constraint "
-                                + MissingConstraint.describe(constraints) + ". Otherwise, it is a bug.");
+                : Optional.of("the schema of this test is generated, and may lack the constraint "
+                        + MissingConstraint.describe(constraints));
     }
 
     /**
@@ -376,11 +367,11 @@ public final class SerialOutcomes {
         return Vocabulary.isLog(table) && statements.stream().noneMatch(update.asPredicate());
     }
 
-    private static Mismatch mismatchOf(Candidate closest, Optional<String> doubt, List<ColumnMask> columns) {
+    private static Difference describe(Candidate closest) {
         RowDiff diff = closest.diff;
         List<String> introduction =
                 List.of("No serial order leaves these rows. The closest one is: " + closest.order + ".");
-        List<String> remarks = doubt.stream().toList();
+
         List<String> lines = new ArrayList<>(introduction);
         diff.sideBySide("expected", "actual").stream()
                 .limit(1 + DIFFERENCES_SHOWN)
@@ -388,7 +379,7 @@ public final class SerialOutcomes {
         if (diff.lines.size() > DIFFERENCES_SHOWN) {
             lines.add("  and " + (diff.lines.size() - DIFFERENCES_SHOWN) + " more");
         }
-        lines.addAll(remarks);
+
         WrongData data = new WrongData(
                 String.join("\n", lines),
                 List.copyOf(diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),
@@ -396,10 +387,7 @@ public final class SerialOutcomes {
                 List.of(),
                 List.of(),
                 0,
-                new WrongData.Parts(introduction, diff.changes(), remarks));
-        return new Mismatch(
-                doubt.isPresent() ? GenericCheck.DOUBTFUL_DATA : GenericCheck.WRONG_DATA,
-                new Difference(0, diff.summary(), diff.evidence(), data),
-                columns);
+                new WrongData.Parts(introduction, diff.changes(), List.of()));
+        return new Difference(0, diff.summary(), diff.evidence(), data);
     }
 }

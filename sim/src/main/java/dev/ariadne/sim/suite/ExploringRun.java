@@ -49,7 +49,7 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
             ReplayLine line = run.simulation.runner.replay;
             return new RequestResults.Finding(
                     anomaly.id().toString(),
-                    anomaly.mismatch().isQuestion(),
+                    /* isQuestion= */ false,
                     anomaly.headline(),
                     anomaly.subject().endpoints(),
                     test().key(),

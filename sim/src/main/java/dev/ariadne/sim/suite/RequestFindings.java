@@ -34,9 +34,7 @@ final class RequestFindings {
         this.settings = settings;
         sightings.stream()
                 .sorted(Comparator.comparing(
-                                (Sighting each) -> each.anomaly().mismatch().isQuestion())
-                        .thenComparing(
-                                each -> each.anomaly().subject().endpoints().size()))
+                        each -> each.anomaly().subject().endpoints().size()))
                 .forEach(each -> byId.putIfAbsent(each.anomaly().id(), each));
     }
 

@@ -81,8 +81,7 @@ final class RequestReplay {
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!remaining.isEmpty()) {
-            return "The experiments with " + call.endpoint() + " still have accepted findings or questions: "
-                    + remaining + ".";
+            return "The experiments with " + call.endpoint() + " still have accepted findings: " + remaining + ".";
         }
         return (verifies ? "All" : "The saved") + " experiments with " + call.endpoint()
                 + " leave the rows of a serial order.";
@@ -109,10 +108,9 @@ final class RequestReplay {
         return ExploringRun.perform(setup, saved, RunSpec.replaying(plan), isPastCall, settings);
     }
 
-    /** A partial fix can change the evidence, and can turn wrong data into a question. */
+    /** A partial fix can change the evidence, so any finding counts. */
     private boolean preventsVerification(Anomaly anomaly) {
-        return (!anomaly.mismatch().isQuestion() || new SavedAnomaly(plan).hasSubject(anomaly.subject()))
-                && !RequestFindings.isAccepted(anomaly.id());
+        return !RequestFindings.isAccepted(anomaly.id());
     }
 
     private Conclusion conclusionOf(ExploringRun run) {

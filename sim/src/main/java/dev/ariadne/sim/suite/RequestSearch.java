@@ -214,6 +214,11 @@ final class RequestSearch {
                 checked.stream()
                         .flatMap(each -> each.unstableTables().stream())
                         .distinct()
+                        .toList(),
+                checked.stream()
+                        .flatMap(each -> each.comparisons().stream())
+                        .flatMap(each -> each.excused().stream())
+                        .distinct()
                         .toList());
     }
 }

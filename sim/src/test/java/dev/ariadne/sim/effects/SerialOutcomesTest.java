@@ -56,25 +56,24 @@ class SerialOutcomesTest {
         Mismatch mismatch = compare("badge", new Schema(true, false), rows("badge", true, 3, 4))
                 .orElseThrow();
 
-        assertThat(mismatch.isQuestion()).isFalse();
+        assertThat(mismatch.excuse()).isNull();
         assertThat(mismatch.difference().data().detail()).containsPattern("badge: .* 1 row +2 rows");
     }
 
     @Test
-    void duplicate_in_a_generated_schema_is_a_question_that_names_the_constraint() {
+    void duplicate_in_a_generated_schema_has_an_excuse_that_names_the_constraint() {
         Mismatch mismatch = compare("badge", new Schema(true, true), rows("badge", true, 3, 4))
                 .orElseThrow();
 
-        assertThat(mismatch.isQuestion()).isTrue();
-        assertThat(mismatch.difference().data().detail()).contains("UNIQUE badge (name, owner)");
+        assertThat(mismatch.excuse()).contains("UNIQUE badge (name, owner)");
     }
 
     @Test
-    void extra_row_of_a_log_is_a_question_but_a_missing_one_is_wrong() {
+    void extra_row_of_a_log_is_excused_but_a_missing_one_is_wrong() {
         Schema schema = new Schema(false, false);
 
-        assertThat(compare("audit", schema, rows("audit", true, 3, 4))).get().matches(Mismatch::isQuestion);
-        assertThat(compare("audit", schema, rows("audit", true))).get().matches(found -> !found.isQuestion());
+        assertThat(compare("audit", schema, rows("audit", true, 3, 4))).get().matches(found -> found.excuse() != null);
+        assertThat(compare("audit", schema, rows("audit", true))).get().matches(found -> found.excuse() == null);
     }
 
     @Test
@@ -89,13 +88,13 @@ class SerialOutcomesTest {
                         List.of("A"),
                         new SerialOutcomes.Circumstances(List.of("update action_count set n = 1"))))
                 .get()
-                .matches(Mismatch::isQuestion);
+                .matches(found -> found.excuse() != null);
         assertThat(outcomes.compare(
                         twice,
                         List.of("A"),
                         new SerialOutcomes.Circumstances(List.of("UPDATE app.\"action\" SET active = false"))))
                 .get()
-                .matches(found -> !found.isQuestion());
+                .matches(found -> found.excuse() == null);
     }
 
     @Test
@@ -180,7 +179,7 @@ class SerialOutcomesTest {
         outcomes.learnRepetition(tickets("3"));
         outcomes.learnRepetition(tickets("4"));
 
-        assertThat(compareTickets(outcomes, "1")).get().matches(found -> !found.isQuestion());
+        assertThat(compareTickets(outcomes, "1")).get().matches(found -> found.excuse() == null);
     }
 
     @Test

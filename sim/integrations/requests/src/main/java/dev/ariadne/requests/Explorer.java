@@ -173,6 +173,8 @@ final class Explorer {
         /** The anomalies that need no further confirmation. The experiments continue after one, because a user may accept it. */
         private final Set<FindingId> confirmed = new HashSet<>();
 
+        private final Set<String> excused = new TreeSet<>();
+
         private boolean hasIntervened;
 
         Pair(Request a, Request b) throws SQLException, InterruptedException, NotCheckableException {
@@ -234,7 +236,7 @@ final class Explorer {
 
         private void addComparison(Subject subject) {
             if (hasIntervened) {
-                comparisons.add(new Comparison(subject, !a.equals(b), outcomes.lossyMasks()));
+                comparisons.add(new Comparison(subject, !a.equals(b), outcomes.lossyMasks(), List.copyOf(excused)));
             }
         }
 
@@ -268,6 +270,8 @@ final class Explorer {
             Anomaly anomaly = anomalyOf(subject, careful).orElse(null);
             if (anomaly == null) { // the new samples hide the difference, which may still be a bug
                 unstableTables.addAll(suspected.tables());
+            } else if (anomaly.mismatch().excuse() != null) {
+                excused.add(describeExcuse(anomaly));
             } else if (confirmed.add(anomaly.id())) {
                 run.confirm(id, anomaly);
             }
@@ -289,7 +293,16 @@ final class Explorer {
         }
 
         private Optional<Anomaly> newAnomalyOf(Subject subject, Result result) {
-            return anomalyOf(subject, result).filter(anomaly -> !confirmed.contains(anomaly.id()));
+            return anomalyOf(subject, result)
+                    .filter(anomaly -> anomaly.mismatch().excuse() == null
+                            ? !confirmed.contains(anomaly.id())
+                            : !excused.contains(describeExcuse(anomaly)));
+        }
+
+        private static String describeExcuse(Anomaly anomaly) {
+            return anomaly.mismatch().difference().identity() + " after "
+                    + anomaly.subject().text() + ", because "
+                    + anomaly.mismatch().excuse();
         }
 
         private Optional<Anomaly> anomalyOf(Subject subject, Result result) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.requests;
 
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.observe.WrongData;
@@ -33,7 +34,7 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
     /** The ID does not depend on the test, so that one bug is one finding. */
     public FindingId id() {
         return FindingId.of(
-                mismatch.check().title + " " + subject.text(),
+                GenericCheck.WRONG_DATA.title + " " + subject.text(),
                 mismatch.difference().evidence());
     }
 
@@ -84,7 +85,7 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
     }
 
     public String headline() {
-        return mismatch.check().title + ": " + subject.text() + " leaves "
+        return GenericCheck.WRONG_DATA.title + ": " + subject.text() + " leaves "
                 + mismatch.difference().identity() + ".";
     }
 }

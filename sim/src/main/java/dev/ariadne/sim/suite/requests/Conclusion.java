@@ -24,8 +24,9 @@ public record Conclusion(
      *
      * @param hasOtherRequest whether the call has raced with a request other than its copy
      * @param masks the columns in which the comparison may have missed a wrong value
+     * @param excused a noun phrase for each difference that a correct service can have too, with its reason
      */
-    public record Comparison(Subject subject, boolean hasOtherRequest, List<ColumnMask> masks) {}
+    public record Comparison(Subject subject, boolean hasOtherRequest, List<ColumnMask> masks, List<String> excused) {}
 
     public static Conclusion notChecked(CallId call, String obstacle) {
         return new Conclusion(call, obstacle, List.of(), List.of(), List.of(), false);

@@ -42,7 +42,7 @@ public record SavedAnomaly(Plan plan) {
                 URLDecoder.decode(parts.get(0), UTF_8), Objects.requireNonNullElse(detail, ColumnMask.EXACT));
     }
 
-    public boolean hasSubject(Subject subject) {
+    private boolean hasSubject(Subject subject) {
         return subject.text().equals(plan.knob(Knob.SAVED_EXPERIMENT));
     }
 
@@ -61,7 +61,11 @@ public record SavedAnomaly(Plan plan) {
         List<Comparison> own = conclusion.comparisons().stream()
                 .filter(this::repeatsExperiment)
                 .toList();
-        if (!own.isEmpty()) {
+        Optional<String> excused =
+                own.stream().flatMap(each -> each.excused().stream()).findFirst();
+        if (excused.isPresent()) {
+            return Optional.of("Ariadne cannot check the " + excused.get() + ".");
+        } else if (!own.isEmpty()) {
             List<String> columns = hiddenColumnsIn(own);
             return columns.isEmpty() ? Optional.empty() : Optional.of(notComparable("values", columns));
         } else if (!hasSubject(Subject.fault(conclusion.call().endpoint()))) {

@@ -21,6 +21,7 @@ public record RequestResults(List<Endpoint> endpoints, List<Finding> findings, L
      * @param isRacedWithPartners whether the search has completed the races of a call with other requests
      * @param experiments the number of races and injected failures
      * @param unstableTables the tables that have not been compared, because they differ between equal serial runs
+     * @param excused a noun phrase for each difference that a correct service can have too, with its reason
      */
     public record Endpoint(
             String name,
@@ -29,7 +30,8 @@ public record RequestResults(List<Endpoint> endpoints, List<Finding> findings, L
             long checkedCalls,
             boolean isRacedWithPartners,
             long experiments,
-            List<String> unstableTables)
+            List<String> unstableTables,
+            List<String> excused)
             implements Serializable {
         public static final String NOT_CALLED = "No simulated test calls it through its application context.";
 

@@ -92,6 +92,13 @@ final class RequestSummary {
                 (reason, names) -> addList(lines, reason.isEmpty() ? "Checked" : "Not checked: " + reason, names));
         addList(
                 lines,
+                "Not checked: A correct service can have these differences too.",
+                endpoints.values().stream()
+                        .flatMap(each -> each.excused().stream())
+                        .distinct()
+                        .toList());
+        addList(
+                lines,
                 "Tests that are not checked, because they do not pass on a machine",
                 List.copyOf(uncheckedTests));
         addList(lines, "Checked, and accepted in " + AcceptedTests.FILE, List.copyOf(accepted));
@@ -139,15 +146,26 @@ final class RequestSummary {
     Map<String, Object> json() {
         List<Object> ofEndpoints = new ArrayList<>();
         endpoints.forEach((place, endpoint) -> ofEndpoints.add(ImmutableMap.of(
-                "module", place.module,
-                "endpoint", place.name,
-                "checked", endpoint.isChecked(),
-                "reason", endpoint.reason(),
-                "calls", endpoint.calls(),
-                "checkedCalls", endpoint.checkedCalls(),
-                "racedWithPartners", endpoint.isRacedWithPartners(),
-                "experiments", endpoint.experiments(),
-                "unstableTables", endpoint.unstableTables())));
+                "module",
+                place.module,
+                "endpoint",
+                place.name,
+                "checked",
+                endpoint.isChecked(),
+                "reason",
+                endpoint.reason(),
+                "calls",
+                endpoint.calls(),
+                "checkedCalls",
+                endpoint.checkedCalls(),
+                "racedWithPartners",
+                endpoint.isRacedWithPartners(),
+                "experiments",
+                endpoint.experiments(),
+                "unstableTables",
+                endpoint.unstableTables(),
+                "excused",
+                endpoint.excused())));
         List<Object> ofFindings = new ArrayList<>();
         findings.forEach((place, finding) -> ofFindings.add(ImmutableMap.of(
                 "module", place.module,

@@ -3,7 +3,6 @@ package dev.ariadne.sim.suite.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.Difference;
 import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.observe.WrongData;
@@ -15,7 +14,7 @@ class AnomalyTest {
         WrongData.Parts parts = new WrongData.Parts(List.of(), List.of(), List.of());
         WrongData data = new WrongData("", List.of(), List.of(), List.of(), List.of(), 0, parts);
         Difference difference = new Difference(0, table, Evidence.of(Evidence.Kind.TABLE, table), data);
-        return new Anomaly(subject, new Mismatch(GenericCheck.WRONG_DATA, difference, List.of()), List.of());
+        return new Anomaly(subject, new Mismatch(difference, List.of(), null), List.of());
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.ariadne.sim.suite.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.ColumnMask;
 import dev.ariadne.sim.effects.Difference;
 import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
@@ -29,7 +28,7 @@ class SavedAnomalyTest {
         WrongData data = new WrongData("", List.of("seat"), List.of(), List.of(), List.of(), 0, parts);
         Anomaly anomaly = new Anomaly(
                 RACE,
-                new Mismatch(GenericCheck.WRONG_DATA, new Difference(0, "", Evidence.NONE, data), List.of(columns)),
+                new Mismatch(new Difference(0, "", Evidence.NONE, data), List.of(columns), null),
                 List.of(new Participant(ANN, "", List.of()), new Participant(second, "", List.of())));
         Plan plan = SavedAnomaly.addTo(new Plan("sim", 1, new TreeMap<>(), List.of(), List.of()), anomaly);
         return new SavedAnomaly(PlanText.read(PlanText.write(plan)));
@@ -45,12 +44,20 @@ class SavedAnomalyTest {
                 /* writesInBackground= */ false));
     }
 
+    @Test
+    void excused_difference_of_the_same_experiment_prevents_verification() throws PlanFormatException {
+        Comparison excused =
+                new Comparison(RACE, /* hasOtherRequest= */ false, List.of(), List.of("extra rows in seat"));
+
+        assertThat(gapIn(saved(ANN), excused)).contains("Ariadne cannot check the extra rows in seat.");
+    }
+
     private static Comparison withCopy(ColumnMask... masks) {
-        return new Comparison(RACE, /* hasOtherRequest= */ false, List.of(masks));
+        return new Comparison(RACE, /* hasOtherRequest= */ false, List.of(masks), List.of());
     }
 
     private static Comparison withOtherCall(ColumnMask... masks) {
-        return new Comparison(RACE, /* hasOtherRequest= */ true, List.of(masks));
+        return new Comparison(RACE, /* hasOtherRequest= */ true, List.of(masks), List.of());
     }
 
     @Test
