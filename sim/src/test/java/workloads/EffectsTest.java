@@ -2,7 +2,6 @@ package workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.harness.Sim;
@@ -26,8 +25,6 @@ import searching.Launches;
 class EffectsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String IS_FIXED = "effects.fixed";
-    private static final String FAILS_ON_QUESTIONS = "effects.failsOnQuestions";
-    private static final String HAS_BUG = "effects.hasBug";
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
@@ -62,20 +59,14 @@ class EffectsTest {
             run(sim, this::scheduleWithLock);
         }
 
-        /** Two racing copies both raise the version. With the bug, a copy can also lose the job. */
+        /** Two racing copies both raise the version.  */
         @SimTest(seeds = 1, strict = true)
         void versioned(Sim sim) {
             Map<String, Integer> versions = new ConcurrentSkipListMap<>();
-            if (Boolean.getBoolean(FAILS_ON_QUESTIONS)) {
-                sim.failOn(GenericCheck.DOUBTFUL_DATA);
-            }
-            boolean hasBug = Boolean.getBoolean(HAS_BUG);
             Workload.Operation operation = id -> {
                 if (!versions.containsKey(id)) {
                     Thread.sleep(1);
-                    if (versions.merge(id, 1, Integer::sum) > 1 && hasBug && id.endsWith("0")) {
-                        versions.remove(id);
-                    }
+                    versions.merge(id, 1, Integer::sum);
                 }
             };
             DataStore store = () -> List.of(Table.of(
@@ -117,24 +108,9 @@ class EffectsTest {
     }
 
     @Test
-    void question_fails_only_on_request_and_hides_no_failure_once_accepted(@TempDir Path top) throws IOException {
-        assertThat(SAMPLES.failures("versioned", "top=" + top)).isEmpty();
-        assertThat(SAMPLES.summary("versioned"))
-                .contains("DOUBTFUL_DATA: After a race, job.version is 2 instead of 1", "This is harmless if");
-
-        System.setProperty(FAILS_ON_QUESTIONS, "true");
-        try {
-            assertThat(SAMPLES.report("versioned", "shrink=0", "top=" + top)).contains("Doubtful data");
-            assertThat(SAMPLES.failures("versioned", "top=" + top, "accept=true"))
-                    .isEmpty();
-            assertThat(SAMPLES.failures("versioned", "top=" + top)).isEmpty();
-
-            System.setProperty(HAS_BUG, "true");
-            assertThat(SAMPLES.report("versioned", "shrink=0", "top=" + top)).contains("left too few rows in job");
-        } finally {
-            System.clearProperty(FAILS_ON_QUESTIONS);
-            System.clearProperty(HAS_BUG);
-        }
+    void difference_that_no_client_sees_is_listed_and_does_not_fail() throws IOException {
+        assertThat(SAMPLES.failures("versioned")).isEmpty();
+        assertThat(SAMPLES.summary("versioned")).contains("the data in job.version, because it differs");
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.effects.Difference.Former;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Specification.Effect;
 import java.math.BigDecimal;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Recognizes a request that the service seems to have abandoned and undone. No run without faults shows how a service does that, so this is a
- * question. It remains a failure if an amount or an external call is not undone.
+ * {@link Deviation}. It is always wrong if an amount or an external call is not undone.
  */
 final class AbandonedRequest {
     private final Specification specification;
@@ -133,11 +134,6 @@ final class AbandonedRequest {
                 && base.owned().combine(actual, BigDecimal::min).rows().anyMatch(extra::differsOnlyInNumbersFrom);
     }
 
-    /** Returns the tables that the request writes when it succeeds. */
-    Set<String> usualTables() {
-        return specification.changeOf(step).tables();
-    }
-
     /** Returns whether each usual row has its own unusual row that undoes it. Only a cancellation without an amount may lack its counterpart. */
     private boolean cancelOut(List<Row> some) {
         List<Optional<BigDecimal>> offsets = new ArrayList<>(some.stream()
@@ -244,20 +240,13 @@ final class AbandonedRequest {
                 .orElseThrow();
     }
 
-    /** Returns whether the test has declared the status, so that no question remains. */
+    /** Returns whether the test has declared the status. */
     boolean isDeclared() {
-        return !hasUnreadableCall() && actual.rows().anyMatch(this::hasDeclaredStatus);
+        return actual.rows().anyMatch(this::hasDeclaredStatus);
     }
 
     private boolean hasDeclaredStatus(Row row) {
         return marksOf(row).stream().map(row::wholeValueOf).anyMatch(specification.settings.compensated()::contains);
-    }
-
-    /** A call or a message that cannot be read may have any amount. */
-    private boolean hasUnreadableCall() {
-        return rows.stream()
-                .map(Snapshot.Owned::stored)
-                .anyMatch(row -> row.kind != Table.Kind.ROWS && !row.unreadable.isEmpty());
     }
 
     String describe() {
@@ -266,8 +255,8 @@ final class AbandonedRequest {
                 + specification.settings.requests().get(step).name() + ": " + mark.column.place() + " is " + mark.value;
     }
 
-    /** The evidence has the new state and the external calls, so that an accepted question covers no other way to abandon the request. */
-    Question question(Effect base) {
+    /** The evidence has the new state and the external calls, so that an accepted finding covers no other way to abandon the request. */
+    Deviation deviationFrom(Effect base) {
         Mark mark = mainMark();
         Evidence evidence =
                 Evidence.of(Evidence.Kind.TABLE, mark.column.table()).and(Evidence.Kind.COLUMN, mark.column.name());
@@ -275,24 +264,30 @@ final class AbandonedRequest {
             evidence = evidence.and(Evidence.Kind.STATE, mark.value);
         }
         Set<String> calls = new TreeSet<>();
-        actual.minus(base.owned()).copies().filter(this::isExternal).forEach(row -> calls.add(nameOfCall(row)));
+        List<Row> sent =
+                actual.minus(base.owned()).copies().filter(this::isExternal).toList();
+        sent.forEach(row -> calls.add(nameOfCall(row)));
         for (String call : calls) {
             evidence = evidence.and(Evidence.Kind.REQUEST, call);
         }
-        return new Question(
+        return new Deviation(
                 operation,
-                step,
+                leavesNoTrace(sent) ? Deviation.Kind.STORED : Deviation.Kind.SENT,
+                mark.column.place(),
                 describe() + (calls.isEmpty() ? "" : ", and it has sent " + String.join(" and ", calls)),
+                mark.rank() < 2 ? mark.value : "",
                 new RowDiff(base.owned(), actual),
                 evidence,
-                (hasUnreadableCall()
-                                ? "A call or a message has an unknown format, so its amount was not compared.\n"
-                                : "")
-                        + "This is harmless if the service has undone the request and its client can find that out, and a bug if work is lost or stuck.\n"
-                        + "If it is harmless, accept the question"
-                        + (mark.rank() < 2 && !hasUnreadableCall()
-                                ? ", or add .compensatingWith(\"" + mark.value + "\")."
-                                : "."));
+                Former.doubtfulData(step, evidence));
+    }
+
+    /** A call and its reversal leave a stub as it was. A message cannot be reversed, and a call in an unknown format may have any amount. */
+    private boolean leavesNoTrace(List<Row> sent) {
+        return sent.isEmpty()
+                || (sent.stream().anyMatch(this::isUsual)
+                        && sent.stream()
+                                .flatMap(this::storedAs)
+                                .allMatch(row -> row.kind == Table.Kind.REQUESTS && row.unreadable.isEmpty()));
     }
 
     /** Names a message or a call without the values that differ between operations. The text is part of an ID, so it must not change. */

@@ -4,12 +4,14 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.effects.Difference.Former;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,28 +19,16 @@ import java.util.stream.Stream;
 record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Row actual) {
     /** The names of the constants are part of the IDs of findings. */
     enum Kind {
-        STATUSES_OF_RACE(
-                true, "The rows are those of a serial order, but in that order the request has another status."),
-        STALE_READ(true, "The rows are right, but the read shows other rows for the whole recovery limit."),
-        POSSIBLY_STALE_READ(
-                false,
-                "This is harmless if the read shows data that may expire or be lost, and a bug if it shows a stale cache or index."),
-        UNUSUAL_READ(
-                false,
-                "This is harmless if the read also shows attempts, the time or the process, and a bug if it is stale or has lost data."),
-        RESPONSE(
-                false,
-                "This is harmless if a response may show the data of another moment, and a bug if clients act on that part of it."),
-        TWO_SUCCESSES(
-                false,
-                "This is harmless if a second success gives the client nothing new, and a bug if it does, such as a second token for one code.");
+        STATUSES_OF_RACE,
+        STALE_READ,
+        POSSIBLY_STALE_READ,
+        UNUSUAL_READ,
+        RESPONSE,
+        TWO_SUCCESSES;
 
-        final boolean isFailure;
-        final String remark;
-
-        Kind(boolean isFailure, String remark) {
-            this.isFailure = isFailure;
-            this.remark = remark;
+        /** Returns whether the response is wrong regardless of the bookkeeping, because another order explains it. */
+        boolean isOfOtherOrder() {
+            return this == STATUSES_OF_RACE || this == STALE_READ;
         }
     }
 
@@ -49,8 +39,37 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
         return new ClientMismatch(kind, operation, step, expected, actual);
     }
 
-    boolean isFailure() {
-        return kind.isFailure;
+    /** Returns the names with which a test can ignore this difference. */
+    Set<String> places() {
+        return hasOtherStatus()
+                ? Set.of(actual.table())
+                : expected.differences(actual).stream()
+                        .map(member -> new Column(actual.table(), member).place())
+                        .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    String describeValues() {
+        return diff().lines.stream()
+                .map(line -> line.label() + " is " + line.after() + " instead of " + line.before())
+                .collect(Collectors.joining(", "));
+    }
+
+    private RowDiff diff() {
+        return hasOtherStatus()
+                ? new RowDiff(countsOf(statusOf(expected)), countsOf(statusOf(actual)))
+                : new RowDiff(countsOf(expected), countsOf(actual));
+    }
+
+    private String remark() {
+        return switch (kind) {
+            case STATUSES_OF_RACE ->
+                "The rows are those of a serial order, but in that order the request has another status.";
+            case STALE_READ -> "The rows are right, but the read shows other rows for the whole recovery limit.";
+            case TWO_SUCCESSES ->
+                "If a second success gives the client nothing new, add " + Learned.settingFor(places()) + ".";
+            case POSSIBLY_STALE_READ, UNUSUAL_READ, RESPONSE ->
+                "If that is correct, add " + Learned.settingFor(places()) + ".";
+        };
     }
 
     /** Groups the mismatches by their evidence, and describes the first of each group. */
@@ -60,7 +79,7 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
                 .toList();
     }
 
-    /** A failure names its writes, because each can have its own bug. An accepted question about a read must not hide a stale member. */
+    /** Each write can have its own bug, and an accepted finding about one member of a read must not hide another member. */
     private Evidence evidence(List<Request> requests) {
         String subject = switch (kind) {
             case STATUSES_OF_RACE -> writes(requests);
@@ -116,14 +135,8 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
                 headline + " (" + operation.id
                         + (operations == 1 ? "" : ", and " + Quantities.count(operations - 1, "more operation")) + ").",
                 operation.describeResponses(requests)));
-        RowDiff diff = hasOtherStatus()
-                ? new RowDiff(countsOf(statusOf(expected)), countsOf(statusOf(actual)))
-                : new RowDiff(countsOf(expected), countsOf(actual));
-        List<String> remarks = new ArrayList<>(List.of(kind.remark));
-        if (!kind.isFailure) {
-            remarks.add("If it is harmless, accept the finding, or add " + Learned.settingFor(Set.of(actual.table()))
-                    + ".");
-        }
+        RowDiff diff = diff();
+        List<String> remarks = List.of(remark());
         List<String> lines = new ArrayList<>(introduction);
         lines.addAll(
                 kind == Kind.TWO_SUCCESSES
@@ -138,7 +151,10 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
                 List.of(),
                 operation.tail.isEmpty() ? 0 : operation.tail.get(0).startNanos,
                 new WrongData.Parts(introduction, diff.changes(), remarks));
-        return new Difference(step, headline, evidence(requests), data);
+        Difference difference = new Difference(step, headline, evidence(requests), data);
+        return kind.isOfOtherOrder()
+                ? difference
+                : difference.formerly(Former.doubtfulData(step, difference.evidence()));
     }
 
     private static Row statusOf(Row response) {

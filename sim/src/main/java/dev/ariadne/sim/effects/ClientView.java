@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
@@ -13,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the responses and the final reads of each operation whose rows are right with those of the trials that have these rows. One run uses an
- * object of this class.
+ * Compares the responses and the final reads of each operation with those of the trials that have its rows. If the rows have a {@link Deviation}, the
+ * responses decide whether a client can see it. One run uses an object of this class.
  */
 final class ClientView {
     private final Specification specification;
@@ -28,6 +31,19 @@ final class ClientView {
     private final ResponseMasks masks;
     private final Set<Operation> compared = new HashSet<>();
     private final Map<Row, Row> learnedResponses = new HashMap<>();
+    private final boolean setsCookies;
+    private Set<Operation> deviating = Set.of();
+
+    /** The reads that were not compared for some operation, because its client may lack a cookie. */
+    final Set<String> readsWithoutCookie = new TreeSet<>();
+
+    /**
+     * The responses that no serial order has.
+     *
+     * @param wrong the mismatches that are findings by themselves
+     * @param ofDeviations the first response of each operation that may show a deviation of its rows
+     */
+    record Mismatches(List<ClientMismatch> wrong, Map<Operation, ClientMismatch> ofDeviations) {}
 
     ClientView(Specification specification, Service service, Observer observer, List<Operation> priming) {
         this.specification = specification;
@@ -36,27 +52,68 @@ final class ClientView {
         learned = specification.learned;
         responses = new Responses(specification.settings, observer.reader);
         masks = learned.responses.masks.copy();
+        setsCookies = priming.stream()
+                .flatMap(operation -> operation.prefix.stream())
+                .anyMatch(attempt -> Ascii.toLowerCase(attempt.wholeResponse).contains("set-cookie"));
         for (Operation operation : priming) {
             operation.prefix.forEach(attempt -> masks.hideValuesOfRun(responses.rowOf(attempt, operation)));
         }
     }
 
     /** Sends the final reads, and returns the mismatches of the operations that no earlier call has compared. */
-    List<ClientMismatch> compare(List<Operation> operations) {
+    Mismatches compare(List<Operation> operations, List<Deviation> deviations) {
+        deviating = deviations.stream()
+                .flatMap(each -> Stream.ofNullable(each.operation()))
+                .collect(Collectors.toSet());
         List<Operation> added = new ArrayList<>(operations);
         added.removeIf(operation -> !compared.add(operation) && !operation.isPriming);
         Snapshot snapshot = observer.snapshot();
         List<ClientMismatch> mismatches = new ArrayList<>();
         for (Operation operation : added) {
             if (!operation.tail.isEmpty() && operation.tail.stream().noneMatch(this::hasUnknownStatus)) {
-                compareResponses(operation, matchesOf(operation, snapshot)).ifPresent(mismatches::add);
+                compareResponses(operation, trialsOf(operation, snapshot)).ifPresent(mismatches::add);
             }
         }
-        mismatches.addAll(awaitRightReads(added, snapshot));
-        return mismatches;
+        Mismatches result = new Mismatches(new ArrayList<>(), new HashMap<>());
+        mismatches.forEach(each -> addTo(result, each, snapshot));
+        List<ClientMismatch> ofReads = awaitRightReads(added, snapshot);
+        if (!ofReads.isEmpty()) {
+            Snapshot latest = observer.snapshot();
+            ofReads.forEach(each -> addTo(result, each, latest));
+        }
+        return result;
     }
 
-    /** Such a status has a warning of its own. */
+    private void addTo(Mismatches result, ClientMismatch mismatch, Snapshot snapshot) {
+        if (mayShowUnusualRows(mismatch, snapshot)) {
+            result.ofDeviations.putIfAbsent(mismatch.operation(), mismatch);
+        } else {
+            result.wrong.add(mismatch);
+        }
+    }
+
+    /** Such a mismatch would only restate the difference in the rows, which has its own finding or its own excuse. */
+    private boolean mayShowUnusualRows(ClientMismatch mismatch, Snapshot snapshot) {
+        List<Trial> matches = matchesOf(mismatch.operation(), snapshot);
+        Counts actual = specification.maskExactly(snapshot.rowsOf(mismatch.operation()));
+        boolean ignoresBookkeeping = mismatch.kind().isOfOtherOrder() || mismatch.kind() == Kind.TWO_SUCCESSES;
+        return matches.stream()
+                .noneMatch(trial ->
+                        ignoresBookkeeping || specification.exactRowsOf(trial).equals(actual));
+    }
+
+    /** Returns the name of a request whose response to an operation contains a text. It sends the final reads again. */
+    Optional<String> requestThatReturns(Operation operation, String text) {
+        return Stream.concat(
+                        operation.tail.stream(),
+                        learned.responses.finalReads.stream().map(step -> service.read(operation, step)))
+                .filter(attempt ->
+                        attempt.body.contains(text) && !observer.reader.isIgnored(responses.nameOf(attempt.step)))
+                .map(attempt -> responses.nameOf(attempt.step))
+                .findFirst();
+    }
+
+    /** Such a status has its own finding or its own excuse. */
     private boolean hasUnknownStatus(Attempt attempt) {
         return attempt.isAcknowledged()
                 && !specification.resultsOf(attempt.step).contains(attempt.result);
@@ -69,6 +126,16 @@ final class ClientView {
                 .filter(effect -> effect.owned().equals(actual))
                 .flatMap(effect -> Stream.ofNullable(effect.trial()))
                 .toList();
+    }
+
+    /** Returns the trials whose responses an operation may have. If a deviation has changed its rows, those are all its permitted trials. */
+    private List<Trial> trialsOf(Operation operation, Snapshot snapshot) {
+        List<Trial> matches = matchesOf(operation, snapshot);
+        return matches.isEmpty() && deviating.contains(operation)
+                ? specification.permittedFor(operation).stream()
+                        .flatMap(effect -> Stream.ofNullable(effect.trial()))
+                        .toList()
+                : matches;
     }
 
     private List<Row> masked(List<Row> ofTrials) {
@@ -152,18 +219,12 @@ final class ClientView {
         return ClientMismatch.closest(kind, operation, wrong.step, ofStep, actual);
     }
 
-    /** A read may lag behind the rows for the whole recovery limit. A mismatch that can only be a question is not worth that wait. */
+    /** A read may lag behind the rows for the whole recovery limit.  */
     private List<ClientMismatch> awaitRightReads(List<Operation> operations, Snapshot first) {
         List<ClientMismatch> mismatches = compareReads(operations, first);
         Duration waited = Duration.ZERO;
-        while (!mismatches.isEmpty()) {
-            Duration limit = specification.settings.recoveryLimit();
-            if (mismatches.stream().noneMatch(ClientMismatch::isFailure)) {
-                limit = Comparators.min(limit, learned.settlingTime().plusSeconds(10));
-            }
-            if (waited.compareTo(limit) >= 0) {
-                break;
-            }
+        Duration limit = specification.settings.recoveryLimit();
+        while (!mismatches.isEmpty() && waited.compareTo(limit) < 0) {
             Duration time = Comparators.min(waited.multipliedBy(2).plusSeconds(2), limit.minus(waited));
             service.idle(time);
             waited = waited.plus(time);
@@ -182,26 +243,18 @@ final class ClientView {
         for (int step : learned.responses.finalReads) {
             ResponseMasks ofReliable = masks.copy();
             for (Operation first : Iterables.filter(operations, each -> each.isPriming)) {
-                compareRead(first, step, matchesOf(first, snapshot), masks).ifPresent(mismatch -> {
+                compareRead(first, step, trialsOf(first, snapshot), masks).ifPresent(mismatch -> {
                     all.add(mismatch);
                     ofReliable.hideDifferences(mismatch.expected(), mismatch.actual());
                 });
             }
             for (Operation other : Iterables.filter(operations, each -> !each.isPriming)) {
-                compareRead(other, step, matchesOf(other, snapshot), ofReliable)
-                        .filter(each -> each.isFailure() || hasUsualBookkeeping(other, snapshot))
+                compareRead(other, step, trialsOf(other, snapshot), ofReliable)
+                        .filter(each -> deviating.contains(other) || !mayShowUnusualRows(each, snapshot))
                         .ifPresent(all::add);
             }
         }
         return all;
-    }
-
-    /** Unusual bookkeeping has a question of its own, which a read that shows it would only repeat. */
-    private boolean hasUsualBookkeeping(Operation operation, Snapshot snapshot) {
-        Counts actual = specification.maskExactly(snapshot.rowsOf(operation));
-        return matchesOf(operation, snapshot).stream()
-                .map(specification::exactRowsOf)
-                .anyMatch(actual::equals);
     }
 
     private Optional<ClientMismatch> compareRead(
@@ -219,6 +272,11 @@ final class ClientView {
                 .filter(trial -> Trial.finalReadsOf(List.of(trial), step).stream()
                         .anyMatch(read -> ofRead.apply(read).equals(actual)))
                 .toList();
+        // A client that has never received an acknowledgement may lack a cookie, without which it sees nothing.
+        if (setsCookies && showsNothingWithoutAcknowledgement(operation, withThatResult)) {
+            readsWithoutCookie.add(responses.nameOf(step));
+            return Optional.empty();
+        }
         Kind kind = classifyRead(operation, matches.get(0), withThatResult);
         return Optional.of(ClientMismatch.closest(kind, operation, step, permitted, actual));
     }
@@ -234,13 +292,17 @@ final class ClientView {
         // The read may show ignored data, which a fault or a second write may rightly have changed.
         boolean mayShowIgnoredData = operation.racingRead == null
                 && observer.reader.usedIgnores.stream().anyMatch(name -> !isOfRequest(name));
-        // A client that has never received a response may lack a cookie, without which it sees nothing.
-        boolean mayLackCookie = withThatResult.stream().anyMatch(trial -> trial.order.isEmpty())
-                && operation.stepsOfTail().stream()
-                        .anyMatch(sent -> operation.copiesOf(sent).stream().noneMatch(Attempt::isAcknowledged));
-        return operation.tail.isEmpty() || mayShowIgnoredData || mayLackCookie
+        return operation.tail.isEmpty()
+                        || mayShowIgnoredData
+                        || showsNothingWithoutAcknowledgement(operation, withThatResult)
                 ? Kind.POSSIBLY_STALE_READ
                 : Kind.STALE_READ;
+    }
+
+    private static boolean showsNothingWithoutAcknowledgement(Operation operation, List<Trial> withThatResult) {
+        return withThatResult.stream().anyMatch(trial -> trial.order.isEmpty())
+                && operation.stepsOfTail().stream()
+                        .anyMatch(step -> operation.copiesOf(step).stream().noneMatch(Attempt::isAcknowledged));
     }
 
     private boolean isOfRequest(String ignored) {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Compares the changes of the shared rows and the rows without an owner with the sum of all operations' effects. */
 final class CommonData {
@@ -80,14 +79,14 @@ final class CommonData {
         return effect.trial() == null ? Counts.NONE : specification.bookkeepingOf(effect.trial());
     }
 
-    /** Raises the questions about the common data. All operations must have been added. */
-    Excess compare(List<Operation> operations, Warnings warnings) {
+    /** Adds the deviations of the common data to the findings. All operations must have been added. */
+    Excess compare(List<Operation> operations, Excuses excuses) {
         Counts excess = sums.excess();
         Counts excessOfBookkeeping = sumsOfBookkeeping.excess();
         Counts wrong =
                 classifyExcess(excess).plus(classifyExcessOfBookkeeping(excessOfBookkeeping, excess, operations));
         if (sums.isIncomplete) {
-            warnings.excuses.put(
+            excuses.byReason.put(
                     "Too many requests had an unknown result, so each shared number was only checked against its bounds",
                     "no owner");
         }
@@ -98,15 +97,11 @@ final class CommonData {
     private Counts classifyExcess(Counts excess) {
 
         Set<String> incomplete = excess.times(-1).positive().places();
-        Set<String> external = snapshot.unowned.stream()
-                .filter(row -> row.kind != Table.Kind.ROWS)
-                .map(row -> row.table)
-                .collect(Collectors.toSet());
         Counts added = excess.filter(row -> disturbance != Disturbance.NONE
                 && !incomplete.contains(row.place())
-                && !external.contains(row.table())
+                && !snapshot.reader.isExternal(row.table())
                 && (row.isWhole() ? specification.states().isNew(row) : !specification.isWritten(row.place())));
-        findings.askAboutCommon(common, added);
+        findings.addDeviationsOfCommon(common, added);
         return excess.minus(added);
     }
 
@@ -122,7 +117,7 @@ final class CommonData {
         if (!rest.isEmpty() && operations.stream().anyMatch(specification::hasUnlearnedBookkeeping)) {
             rest = rest.filter(row -> !specification.isWritten(row.place()));
         }
-        findings.askAboutCommon(bookkeeping, rest);
+        findings.addDeviationsOfCommon(bookkeeping, rest);
         return tooLow;
     }
 }

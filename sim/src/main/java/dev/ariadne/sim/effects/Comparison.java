@@ -1,7 +1,5 @@
 package dev.ariadne.sim.effects;
 
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.SetMultimap;
 import dev.ariadne.sim.effects.RowFindings.Mismatch;
 import dev.ariadne.sim.effects.Specification.Effect;
 import java.util.Comparator;
@@ -13,8 +11,8 @@ import java.util.Set;
  * Compares the data at one moment with the results that the operations so far permit.
  *
  * <p>The comparison first omits the <em>bookkeeping</em>, which is the data with a name from the {@link Vocabulary}. If the other rows of an operation
- * equal those of an order, a difference in the bookkeeping is a question, unless a number lacks an increment. If they equal those of no order, that is
- * a failure, unless a fault has only caused {@link Additions} or an {@link AbandonedRequest}.
+ * equal those of an order, a difference in the bookkeeping is a {@link Deviation}, unless a number lacks an increment. If they equal those of no order, that is
+ * a failure, unless a fault has only caused {@link Additions} or an {@link AbandonedRequest}. Those are deviations too.
  */
 final class Comparison {
     private final Specification specification;
@@ -22,15 +20,14 @@ final class Comparison {
     private final CommonData commonData;
     private final RowDetails details;
     private final RowFindings findings;
-    private final Warnings warnings;
+
     final Snapshot snapshot;
 
-    // The results, which RowFindings and Warnings describe
+    // The results, which RowFindings and Excuses describe
     final List<Mismatch> mismatches;
-    final List<Question> questions;
+    final List<Deviation> deviations;
     final Set<Operation> suspects;
-    final ListMultimap<String, String> excuses;
-    final SetMultimap<String, String> doubts;
+    final Excuses excuses;
 
     /** The changes of the shared rows together with the rows without an owner, and the part of that data that no operation explains. */
     final Counts common;
@@ -55,20 +52,17 @@ final class Comparison {
         this.specification = specification;
         this.snapshot = snapshot;
         this.disturbance = disturbance;
-        findings = new RowFindings(specification, disturbance);
-        warnings = new Warnings(specification, snapshot);
-        details = new RowDetails(specification, snapshot, disturbance, findings, warnings);
+        findings = new RowFindings(specification, disturbance, snapshot.reader);
+        excuses = new Excuses(specification, snapshot);
+        details = new RowDetails(specification, snapshot, disturbance, findings, excuses);
         commonData = new CommonData(specification, operations.size(), snapshot, earlier, disturbance, findings);
         mismatches = findings.mismatches;
-        questions = findings.questions;
+        deviations = findings.deviations;
         suspects = findings.suspects;
-        excuses = warnings.excuses;
-        doubts = warnings.doubts;
         common = commonData.common;
         bookkeeping = commonData.bookkeeping;
         operations.forEach(this::compare);
-        details.duplicates.report(findings);
-        CommonData.Excess unexplained = commonData.compare(operations, warnings);
+        CommonData.Excess unexplained = commonData.compare(operations, excuses);
         excess = unexplained.ofCommon();
         excessOfBookkeeping = unexplained.ofBookkeeping();
         wrongCommon = unexplained.wrong();
@@ -94,13 +88,10 @@ final class Comparison {
             return;
         }
         List<Effect> logged = permitted.stream()
-                .filter(each -> warnings.logsFailedAttempts(operation, actual.minus(each.owned())))
+                .filter(each -> excuses.logsFailedAttempts(operation, actual.minus(each.owned())))
                 .toList();
         if (!logged.isEmpty()) {
-            warnings.doubt(
-                    "A failed attempt left only its log entry",
-                    actual.minus(logged.get(0).owned()).tables(),
-                    operation);
+            findings.addLogEntries(operation, new RowDiff(logged.get(0).owned(), actual));
             commonData.addOneOf(logged);
             return;
         }
@@ -109,7 +100,7 @@ final class Comparison {
             return;
         } else if (permitted.stream()
                 .anyMatch(each -> !each.owned().equals(each.owned().positive()))) {
-            warnings.excuses.put(
+            excuses.byReason.put(
                     "A request that changes a row each time was sent more than " + Orders.COPIES_MAX + " times",
                     operation.id);
         } else if (explainsByFault(operation, rows, permitted, abandoned.withAnyNewState())) {
@@ -167,11 +158,10 @@ final class Comparison {
         if (bases.isEmpty()) {
             return false;
         } else if (abandoned.isDeclared()) {
-            warnings.excuses.put(abandoned.describe(), operation.id);
+            excuses.byReason.put(abandoned.describe(), operation.id);
         } else {
-            findings.questions.add(abandoned.question(bases.get(0)));
+            findings.deviations.add(abandoned.deviationFrom(bases.get(0)));
         }
-        details.duplicates.noteAbandonedWrite(abandoned.usualTables());
         commonData.addOneOf(bases);
         return true;
     }

@@ -59,7 +59,7 @@ final class Dates {
 
     /** Records that the dates in these columns also depend on the earlier operations, as the next free delivery day does. */
     void noteDrift(Set<Column> columns) {
-        moving.removeAll(columns);
+        irregular.addAll(columns);
     }
 
     /** Returns the times in an operation's rows that differ from those of a trial with the same rows. */

@@ -9,7 +9,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind of wrong or doubtful data in a run.
+ * One kind of wrong data in a run.
  *
  * @param step the request that the report names
  * @param identity names the request and the tables. Version 0.6.0 identified a finding by this text, so it must not change.
@@ -27,6 +27,15 @@ public record Difference(
         static Former failure(int step, Evidence evidence) {
             return new Former(GenericCheck.WRONG_DATA.title, step, evidence);
         }
+
+        /** Returns the ID that all differences without evidence shared for one request. */
+        static Former withoutEvidence(int step) {
+            return failure(step, Evidence.NONE);
+        }
+
+        static Former doubtfulData(int step, Evidence evidence) {
+            return new Former("Doubtful data", step, evidence);
+        }
     }
 
     public Difference(int step, String identity, Evidence evidence, WrongData data) {
@@ -41,7 +50,7 @@ public record Difference(
      * Returns a difference that has no table of rows.
      *
      * @param headline is a sentence without its period. It contains no count and no ID of an operation.
-     * @param lines follow the headline. For a question, the last line says when the difference is harmless and when it is a bug.
+     * @param lines follow the headline.
      */
     static Difference of(int step, String headline, Evidence evidence, List<String> lines) {
         List<String> all =

@@ -5,17 +5,20 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.effects.Difference.Former;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Groups the mismatches and the questions of a comparison, and describes the first of each group. */
+/** Groups the mismatches and the visible deviations of a comparison, and describes the first of each group. */
 final class Differences {
     private final Specification specification;
     private final Comparison comparison;
@@ -23,7 +26,11 @@ final class Differences {
 
     /** @param operation null if no operation is known to have caused the difference */
     private record Case(
-            @Nullable Operation operation, List<Integer> steps, RowDiff diff, String remark, boolean isQuestion) {
+            @Nullable Operation operation,
+            List<Integer> steps,
+            RowDiff diff,
+            String remark,
+            @Nullable Former former) {
         boolean isRace() {
             return operation != null && operation.isRace;
         }
@@ -37,7 +44,7 @@ final class Differences {
 
     List<Difference> all() {
         Stream<Case> ofOwners = comparison.mismatches.stream()
-                .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), ""));
+                .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), "", each.former()));
         Stream<Case> ofCommon = Stream.of(
                         comparison.wrongCommon.filter(Row::isWhole),
                         comparison.wrongCommon.filter(row -> !row.isWhole()))
@@ -54,26 +61,34 @@ final class Differences {
                 .toList();
     }
 
-    List<Difference> questions() {
+    /** @param remarks the remark for each deviation */
+    List<Difference> ofDeviations(Map<Deviation, String> remarks) {
         List<Difference> all = new ArrayList<>();
-        for (List<Question> equal : Multimaps.asMap(Multimaps.index(comparison.questions, Question::evidence))
+        for (List<Deviation> equal : Multimaps.asMap(Multimaps.index(remarks.keySet(), Deviation::evidence))
                 .values()) {
-            Question first = equal.get(0);
+            Deviation first = equal.get(0);
+            List<String> remark =
+                    Objects.requireNonNull(remarks.get(first)).lines().toList();
             List<Case> group = equal.stream()
-                    .map(Question::operation)
+                    .map(Deviation::operation)
                     .distinct()
-                    .map(operation -> new Case(
-                            operation, List.of(first.step()), first.diff(), first.advice(), /* isQuestion= */ true))
+                    .map(operation -> new Case(operation, List.of(first.step()), first.diff(), "", null))
                     .toList();
-            all.add(describe(group, first.claim(), first.evidence()));
+            all.add(describe(group, first.claim(), first.evidence(), remark).formerly(first.former()));
         }
         return all;
     }
 
     private Difference describeFailure(List<Case> group) {
         Case first = group.get(0);
-        Difference difference = describe(group, headline(first), evidenceOf(first));
-        return difference.formerly(Difference.Former.failure(difference.step(), evidenceWithoutAmounts(first)));
+        List<String> remarks = new ArrayList<>(first.remark.lines().toList());
+        Set<String> tables = first.diff.tables(RowDiff.Kind.values());
+        if (!tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
+            remarks.add("If this data is only a history, add " + Learned.settingFor(tables) + ".");
+        }
+        Former withoutAmounts = Former.failure(first.steps.get(0), evidenceWithoutAmounts(first));
+        return describe(group, headline(first), evidenceOf(first), remarks)
+                .formerly(Objects.requireNonNullElse(first.former, withoutAmounts));
     }
 
     private Evidence evidenceOf(Case found) {
@@ -88,7 +103,7 @@ final class Differences {
         Counts actual = comparison.common.plus(comparison.bookkeeping.filter(Row::isNumber));
         RowDiff diff = new RowDiff(actual.minus(excess), actual);
         if (excess.rows().noneMatch(Row::isWhole)) {
-            return caseOf(null, diff, "All operations share these rows. The table shows their total change.");
+            return caseOf(null, diff, "All operations share these rows. The table shows their total change.", null);
         }
         // An orphan still has the key of its deleted parent. Rows that other operations leave too identify no
         // operation.
@@ -109,11 +124,12 @@ final class Differences {
         return caseOf(
                 owner,
                 diff,
-                "These rows have no owner: they contain no operation's ID, and are linked to no row that does.");
+                "These rows have no owner: they contain no operation's ID, and are linked to no row that does.",
+                null);
     }
 
     /** Names a race, or a failed request that writes the wrong tables, or else the first request that writes them. */
-    private Case caseOf(@Nullable Operation operation, RowDiff diff, String remark) {
+    private Case caseOf(@Nullable Operation operation, RowDiff diff, String remark, @Nullable Former former) {
         List<Integer> all = Orders.upTo(specification.settings.requests().size());
         List<Integer> writers = all.stream()
                 .filter(step -> !Collections.disjoint(
@@ -123,8 +139,7 @@ final class Differences {
         boolean namesTail = operation != null
                 && !tail.isEmpty()
                 && (operation.isRace || writers.isEmpty() || writers.containsAll(tail));
-        return new Case(
-                operation, namesTail ? tail : writers.isEmpty() ? all : writers, diff, remark, /* isQuestion= */ false);
+        return new Case(operation, namesTail ? tail : writers.isEmpty() ? all : writers, diff, remark, former);
     }
 
     private String nameOf(int step) {
@@ -152,7 +167,7 @@ final class Differences {
                         : " left " + found.diff.summary());
     }
 
-    private Difference describe(List<Case> group, String headline, Evidence evidence) {
+    private Difference describe(List<Case> group, String headline, Evidence evidence, List<String> remarks) {
         Case first = group.get(0);
         Operation operation = first.operation;
         List<String> lines = new ArrayList<>();
@@ -164,12 +179,6 @@ final class Differences {
                     + ").");
             lines.add(operation.describeResponses(specification.settings.requests()));
         }
-        List<String> remarks = new ArrayList<>(List.of(first.remark));
-        Set<String> tables = first.diff.tables(RowDiff.Kind.values());
-        if (!first.isQuestion && !tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
-            remarks.add("If this data is only a history, add " + Learned.settingFor(tables) + ".");
-        }
-        remarks.removeIf(String::isEmpty);
         WrongData.Parts parts = new WrongData.Parts(List.copyOf(lines), first.diff.changes(), remarks);
         lines.addAll(
                 first.diff.lines.isEmpty() ? List.of() : first.diff.sideBySide("closest serial order", "this run"));

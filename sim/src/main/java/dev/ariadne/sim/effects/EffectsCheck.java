@@ -3,14 +3,17 @@ package dev.ariadne.sim.effects;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.effects.Difference.Former;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Operation.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -40,14 +43,9 @@ public final class EffectsCheck {
     /**
      * The verdict of a run.
      *
-     * @param questions the differences that a correct service can have too. Each is a finding that its evidence identifies.
-     * @param doubts the warning for each step with an unusual status, or with data that may be wrong
+     * @param gaps a noun phrase for each part of the data that the check has not compared completely
      */
-    public record Result(
-            List<Difference> differences,
-            List<Difference> questions,
-            Map<Integer, String> doubts,
-            EffectsSummary summary) {}
+    public record Result(List<Difference> differences, List<String> gaps, EffectsSummary summary) {}
 
     /**
      * Runs the first operations, which must precede all faults.
@@ -111,12 +109,21 @@ public final class EffectsCheck {
     }
 
     /**
-     * Retries the failed requests, and waits until the data is right or the recovery limit has passed.
+     * Retries the failed requests, waits until the data is right or the recovery limit has passed, and sends the final reads.
      *
      * @param spare the simulated time that may be spent on data that is already right
      */
     public Result finish(List<Operation> ofLoad, Duration spare) {
         List<Operation> operations = Lists.newArrayList(Iterables.concat(ofLoad, priming, controls));
+        Comparison comparison = compareRows(operations, spare);
+        List<Difference> ofFurtherDatabases =
+                specification.learned.further.differences(specification, ofLoad, observer, service, spare);
+        // The test has not planned the final reads, so they count neither for its limits nor for its other checks.
+        return service.unplanned(() -> resultOf(comparison, ofLoad, operations, ofFurtherDatabases));
+    }
+
+    /** @param operations receives any further operation that this method runs */
+    private Comparison compareRows(List<Operation> operations, Duration spare) {
         long idleEvents = (service.events() - earlierEvents) / IDLE_EVENTS_ONE_IN;
         retry(operations.stream()
                 .filter(each ->
@@ -147,7 +154,7 @@ public final class EffectsCheck {
             operations.add(findDriftingDates());
             comparison = awaitCleanData(operations, Duration.ZERO);
         }
-        return resultOf(comparison, operations);
+        return comparison;
     }
 
     /** Runs and returns a further operation. It meets neither a fault nor a race, so only the earlier operations can have shifted its dates. */
@@ -166,29 +173,6 @@ public final class EffectsCheck {
 
     private void awaitEffects() {
         service.idle(specification.learned.delay.multipliedBy(2).plus(specification.learned.commonWait));
-    }
-
-    /** Returns the questions about the databases that the test has not declared. The call must follow {@link #finish}. */
-    public List<Difference> checkFurtherDatabases(List<Operation> operations, Duration spare) {
-        return specification.learned.further.questions(specification, operations, observer, service, spare);
-    }
-
-    /** Returns a noun phrase for each part of the data that the check cannot compare completely. */
-    public List<String> gaps() {
-        return Stream.concat(observer.reader.gaps().stream(), specification.learned.further.gaps().stream())
-                .toList();
-    }
-
-    /** Sends the final reads, and adds the responses that no serial order has to the result of {@link #finish}. */
-    public Result withClientView(Result ofRows, List<Operation> ofLoad) {
-        List<ClientMismatch> mismatches = clientView.compare(
-                Stream.concat(ofLoad.stream(), priming.stream()).toList());
-        List<Difference> differences = new ArrayList<>(ofRows.differences);
-        List<Difference> questions = new ArrayList<>(ofRows.questions);
-        List<Request> requests = specification.settings.requests();
-        differences.addAll(ClientMismatch.describe(mismatches.stream().filter(ClientMismatch::isFailure), requests));
-        questions.addAll(ClientMismatch.describe(mismatches.stream().filter(each -> !each.isFailure()), requests));
-        return new Result(differences, questions, ofRows.doubts, ofRows.summary);
     }
 
     /** Returns whether a further operation still has the learned effects. It does not, for example, if a stock is used up. */
@@ -241,38 +225,90 @@ public final class EffectsCheck {
         return hasSent;
     }
 
-    private Result resultOf(Comparison comparison, List<Operation> operations) {
-        Map<Integer, String> doubts = new TreeMap<>();
+    private Result resultOf(
+            Comparison comparison,
+            List<Operation> ofLoad,
+            List<Operation> operations,
+            List<Difference> ofFurtherDatabases) {
+        ClientView.Mismatches ofResponses = clientView.compare(
+                Stream.concat(ofLoad.stream(), priming.stream()).toList(), comparison.deviations);
+        Visibility visibility = new Visibility(comparison.deviations, ofResponses.ofDeviations(), clientView);
+        Differences ofRows = new Differences(specification, comparison, operations);
+        List<Difference> differences = new ArrayList<>(ofRows.all());
+        differences.addAll(ClientMismatch.describe(ofResponses.wrong().stream(), specification.settings.requests()));
+        differences.addAll(ofRows.ofDeviations(visibility.visible));
+        differences.addAll(ofFurtherDatabases);
+        differences.addAll(checkStatuses(operations, comparison.excuses));
+        differences.addAll(changesOfRestart());
+        return new Result(
+                differences,
+                gaps(visibility.invisiblePlaces),
+                EffectsSummary.of(
+                        specification,
+                        operations,
+                        comparison.excuses.byReason,
+                        visibility.invisiblePlaces,
+                        observer.reader));
+    }
+
+    private List<String> gaps(Set<String> invisiblePlaces) {
+        List<String> gaps = new ArrayList<>(observer.reader.gaps());
+        gaps.addAll(specification.learned.further.gaps());
+        invisiblePlaces.forEach(place -> gaps.add("the data in " + place + ", because " + Visibility.REASON));
+        clientView.readsWithoutCookie.forEach(read -> gaps.add("the result of " + read
+                + " after a write without an acknowledgement, because its client may lack a cookie"));
+        return gaps;
+    }
+
+    /** Returns the successes with a status that no serial order has, and excuses the other unusual results. */
+    private Collection<Difference> checkStatuses(List<Operation> operations, Excuses excuses) {
+        Map<String, Difference> impossible = new LinkedHashMap<>();
         for (Operation operation : operations) {
             for (Attempt attempt : operation.tail) {
                 String event =
                         specification.settings.requests().get(attempt.step).name() + " " + attempt.result;
                 boolean isLast = attempt.equals(operation.tail.get(operation.tail.size() - 1));
-                if (attempt.isAcknowledged() && !isKnown(attempt)) {
-                    doubts.putIfAbsent(
-                            attempt.step,
-                            event + " for " + operation.id + ", but without faults it always "
-                                    + String.join(" or ", specification.resultsOf(attempt.step)) + ".");
+                if (Responses.isSuccess(attempt) && !isKnown(attempt)) {
+                    impossible.computeIfAbsent(event, any -> describeStatus(operation, attempt));
+                } else if (attempt.isAcknowledged() && !isKnown(attempt)) {
+                    excuses.byReason.put(
+                            event + ", which the script accepts, so the responses were not compared", operation.id);
                 } else if (operation.isRace && !isKnown(attempt)) {
-                    comparison.excuses.put(
+                    excuses.byReason.put(
                             "In a race, " + event + ", so the data may include or omit that request", operation.id);
                 } else if (!operation.isRace && isLast && !isSettled(attempt)) {
-                    comparison.excuses.put(
+                    excuses.byReason.put(
                             "The last retry of " + event + ", so it need not have taken effect", operation.id);
                 }
             }
         }
-        Multimaps.asMap(comparison.doubts)
-                .forEach((difference, places) -> doubts.merge(
-                        specification.firstWriterOf(places),
-                        difference + " in " + String.join(", ", places) + ". If that is correct, add "
-                                + Learned.settingFor(places) + ".",
-                        (one, other) -> one + "\n" + other));
-        Differences differences = new Differences(specification, comparison, operations);
-        return new Result(
-                differences.all(),
-                differences.questions(),
-                doubts,
-                EffectsSummary.of(specification, operations, comparison.excuses, observer.reader));
+        return impossible.values();
+    }
+
+    private Difference describeStatus(Operation operation, Attempt attempt) {
+        List<Request> requests = specification.settings.requests();
+        String request = requests.get(attempt.step).name();
+        return Difference.of(
+                        attempt.step,
+                        request + " " + attempt.result + ", but without faults and races it always "
+                                + String.join(" or ", specification.resultsOf(attempt.step)),
+                        Evidence.of(Evidence.Kind.REQUEST, request).and(Evidence.Kind.STATUS, attempt.result),
+                        List.of(
+                                "The first such operation is " + operation.id + ".",
+                                operation.describeResponses(requests)))
+                .formerly(Former.withoutEvidence(attempt.step));
+    }
+
+    /** Returns the columns that the restart of the learning run has changed in existing rows. */
+    private List<Difference> changesOfRestart() {
+        Set<String> places = specification.masks.changedByRestart();
+        return places.stream()
+                .map(place -> Difference.of(
+                                specification.firstWriterOf(Set.of(place)),
+                                "A restart changes " + place + " in existing rows",
+                                Evidence.of(Evidence.Kind.COLUMN, place).and(Evidence.Kind.PHASE, "restart"),
+                                List.of("If that is correct, add " + Learned.settingFor(Set.of(place)) + "."))
+                        .formerly(Former.withoutEvidence(specification.firstWriterOf(places))))
+                .toList();
     }
 }

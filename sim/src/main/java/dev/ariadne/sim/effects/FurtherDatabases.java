@@ -2,6 +2,7 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.check.Evidence;
+import dev.ariadne.sim.effects.Difference.Former;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
 
 /**
  * Compares the rows of each operation in the databases that a server has in addition to the test's own. Such a database may belong to another program,
- * such as an identity provider. It therefore takes no part in the rest of the check, and a difference in it is only a question.
+ * such as an identity provider. It therefore takes no part in the rest of the check, and only the rows that belong to an operation are compared.
  */
 @SuppressWarnings("serial")
 final class FurtherDatabases implements Serializable {
@@ -67,7 +68,7 @@ final class FurtherDatabases implements Serializable {
     }
 
     /** @param spare the simulated time that may be spent on waiting */
-    List<Difference> questions(
+    List<Difference> differences(
             Specification specification,
             List<Operation> operations,
             Observer observer,
@@ -78,15 +79,18 @@ final class FurtherDatabases implements Serializable {
         }
         service.idle(spare.compareTo(WAIT) < 0 ? spare : WAIT);
         observer.snapshot();
-        return Multimaps.asMap(
-                        Multimaps.index(compare(specification, operations, observer), each -> each.diff.evidence()))
+        return Multimaps.asMap(Multimaps.index(compare(specification, operations, observer), Case::evidence))
                 .values()
                 .stream()
                 .map(cases -> describe(cases.get(0), specification))
                 .toList();
     }
 
-    private record Case(Operation operation, RowDiff diff) {}
+    private record Case(Operation operation, RowDiff diff) {
+        Evidence evidence() {
+            return diff.evidence().and(diff.evidenceOfAmounts());
+        }
+    }
 
     private List<Case> compare(Specification specification, List<Operation> operations, Observer observer) {
         Snapshot snapshot = twins.isEmpty()
@@ -131,9 +135,9 @@ final class FurtherDatabases implements Serializable {
         lines.add("The first such operation is " + found.operation.id + ", whose last request was "
                 + specification.settings.requests().get(step).name() + ".");
         lines.addAll(found.diff.sideBySide("closest serial order", "this run"));
-        lines.add(
-                "This is harmless if that database only records attempts or belongs to another program, and a bug if the service relies on these rows.");
-        Evidence evidence = found.diff.evidence();
-        return Difference.of(step, "An operation left " + found.diff.summary(), evidence, lines);
+        lines.add("If that database only records attempts or belongs to another program, add "
+                + Learned.settingFor(found.diff.tables(RowDiff.Kind.values())) + ".");
+        return Difference.of(step, "An operation left " + found.diff.summary(), found.evidence(), lines)
+                .formerly(Former.doubtfulData(step, found.diff.evidence()));
     }
 }

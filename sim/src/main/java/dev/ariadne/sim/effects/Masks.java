@@ -227,7 +227,7 @@ final class Masks implements Serializable {
         return CharMatcher.inRange('0', '9').matchesAnyOf(text);
     }
 
-    /** A restart may reset a status, such as that of a connected device. A changed number or a lost row remains a difference. */
+    /** A column that a restart changes is one finding. Its mask lets the trials before and after the restart agree. */
     void hideChangesOfRestart(List<Snapshot.Owned> before, List<Snapshot.Owned> after) {
         for (List<Snapshot.Owned> pair : Lists.cartesianProduct(before, after)) {
             Row old = pair.get(0).renamed();
@@ -298,7 +298,7 @@ final class Masks implements Serializable {
         return row.isWhole() ? row.withCells(name -> !isBookkeeping(new Column(row.table(), name))) : row;
     }
 
-    /** Returns whether a column's name suggests that it counts or describes attempts, so that most differences in it are only questions. */
+    /** Returns whether a column's name suggests that it counts or describes attempts, so that most differences in it are only deviations. */
     boolean isBookkeeping(Column column) {
         return bookkeeping.computeIfAbsent(column, any -> Vocabulary.isBookkeeping(column.name()))
                 && !numbering.contains(column);

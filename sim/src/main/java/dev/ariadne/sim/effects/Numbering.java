@@ -26,9 +26,6 @@ final class Numbering {
 
     /** A cell that contains a number. */
     record Entry(Column column, String value) {
-        boolean precedes(Entry other) {
-            return counters().stream().anyMatch(own -> other.counters().stream().anyMatch(own::precedes));
-        }
 
         /** Returns each group of digits, because any of them may be the counter. */
         private List<Counter> counters() {
@@ -44,9 +41,6 @@ final class Numbering {
 
     /** A number with the text around it. */
     private record Counter(String prefix, long number, String suffix) {
-        boolean precedes(Counter other) {
-            return prefix.equals(other.prefix) && suffix.equals(other.suffix) && number < other.number;
-        }
 
         Counter next() {
             return new Counter(prefix, number + 1, suffix);

@@ -13,11 +13,11 @@ final class RowDetails {
     private final Snapshot snapshot;
     private final Disturbance disturbance;
     private final RowFindings findings;
-    private final Warnings warnings;
+    private final Excuses excuses;
     private final KeyGraph keys;
-    final DuplicateNumbers duplicates;
+    private final DuplicateNumbers duplicates;
 
-    /** The columns in which a date has caused a failure. */
+    /** The columns in which a date differs from the expected one. */
     final Set<Column> wrongDates = new HashSet<>();
 
     RowDetails(
@@ -25,14 +25,14 @@ final class RowDetails {
             Snapshot snapshot,
             Disturbance disturbance,
             RowFindings findings,
-            Warnings warnings) {
+            Excuses excuses) {
         this.specification = specification;
         this.snapshot = snapshot;
         this.disturbance = disturbance;
         this.findings = findings;
-        this.warnings = warnings;
+        this.excuses = excuses;
         keys = new KeyGraph(specification);
-        duplicates = new DuplicateNumbers(specification, disturbance);
+        duplicates = new DuplicateNumbers(specification, findings);
     }
 
     /** @param rows equal the rows of each match, except for their bookkeeping */
@@ -41,14 +41,13 @@ final class RowDetails {
                 .flatMap(each -> Stream.ofNullable(each.trial()))
                 .toList();
         compareReferences(operation, rows, matches);
-        warnings.compareResponses(operation, matches);
-        warnings.compareUpdateTimes(operation, snapshot.rowsOf(operation), matches);
+        excuses.compareResponses(operation, matches);
 
         if (trials.size() == matches.size()) {
             compareExactly(operation, trials);
             compareDates(operation, rows, trials);
         }
-        duplicates.collect(operation, snapshot.rowsOf(operation), trials);
+        duplicates.check(operation, snapshot.rowsOf(operation), trials);
     }
 
     private void compareReferences(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {
@@ -73,10 +72,10 @@ final class RowDetails {
         if (candidates.stream().allMatch(expected -> lacksIncrement(operation, expected, actual))) {
             findings.fail(mismatch);
         } else if (!findings.suspects.contains(operation) && specification.hasUnlearnedBookkeeping(operation)) {
-            warnings.excuses.put(
+            excuses.byReason.put(
                     "A request that changes a counter each time was sent more often than without faults", operation.id);
         } else {
-            findings.ask(mismatch);
+            findings.addDeviations(mismatch, Deviation.Kind.STORED);
         }
     }
 
@@ -91,7 +90,7 @@ final class RowDetails {
                                 && specification.states().lacksIncrement(change, actual, operation));
     }
 
-    /** A date may depend on a fault or on shared state, as the next free delivery day does. Only a date that the requests move must be right. */
+    /** A date may depend on a fault or on shared state, as the next free delivery day does. A date that no request moves is only a deviation. */
     private void compareDates(Operation operation, List<Snapshot.Owned> rows, List<Trial> trials) {
         if (disturbance == Disturbance.FAULTS_OF_CLOCKS) {
             return;
@@ -110,10 +109,10 @@ final class RowDetails {
             Mismatch mismatch = new Mismatch(operation, shift.asRow(shift.expected()), shift.asRow(shift.actual()));
             if (dates.isMovedByRequests(shift.column()) && !specification.masks.isBookkeeping(shift.column())) {
                 findings.fail(mismatch);
-                wrongDates.add(shift.column());
             } else {
-                findings.ask(mismatch);
+                findings.addDeviations(mismatch, Deviation.Kind.DATE);
             }
+            wrongDates.add(shift.column());
         }
     }
 }

@@ -1,24 +1,40 @@
 package dev.ariadne.sim.effects;
 
+import dev.ariadne.sim.effects.Difference.Former;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Collects the failures and the questions of one {@link Comparison}. */
+/** Collects the mismatches and the deviations of one {@link Comparison}. */
 final class RowFindings {
     private final Specification specification;
     private final Disturbance disturbance;
+    private final StoreReader reader;
     final List<Mismatch> mismatches = new ArrayList<>();
-    final List<Question> questions = new ArrayList<>();
+    final List<Deviation> deviations = new ArrayList<>();
 
     /** The operations whose data is wrong, or so unusual that the service may still be working on it. */
     final Set<Operation> suspects = new LinkedHashSet<>();
 
-    /** @param expected the closest permitted rows */
-    record Mismatch(Operation operation, Counts expected, Counts actual) {
+    /**
+     * Rows of an operation that are wrong.
+     *
+     * @param expected the closest permitted rows
+     * @param former null unless version 0.7.0 may have reported these rows under another title
+     */
+    record Mismatch(
+            Operation operation,
+            Counts expected,
+            Counts actual,
+            @Nullable Former former) {
+        Mismatch(Operation operation, Counts expected, Counts actual) {
+            this(operation, expected, actual, null);
+        }
+
         /** In a tie, the report shows the missing half of a request, and not the half that exists. */
         static Mismatch ofClosest(Operation operation, Stream<Counts> candidates, Counts actual) {
             Counts closest = candidates
@@ -30,7 +46,8 @@ final class RowFindings {
         }
     }
 
-    RowFindings(Specification specification, Disturbance disturbance) {
+    RowFindings(Specification specification, Disturbance disturbance, StoreReader reader) {
+        this.reader = reader;
         this.specification = specification;
         this.disturbance = disturbance;
     }
@@ -40,13 +57,26 @@ final class RowFindings {
         suspects.add(mismatch.operation);
     }
 
-    void ask(Mismatch mismatch) {
-        questions.addAll(Question.aboutEachPlace(
-                specification, disturbance, mismatch.operation, new RowDiff(mismatch.expected, mismatch.actual)));
+    void addDeviations(Mismatch mismatch, Deviation.Kind kind) {
+        deviations.addAll(deviationsOf(mismatch.operation, kind, new RowDiff(mismatch.expected, mismatch.actual)));
     }
 
-    void askAboutCommon(Counts actual, Counts surplus) {
-        questions.addAll(
-                Question.aboutEachPlace(specification, disturbance, null, new RowDiff(actual.minus(surplus), actual)));
+    void addDeviationsOfCommon(Counts actual, Counts surplus) {
+        deviations.addAll(deviationsOf(null, Deviation.Kind.STORED, new RowDiff(actual.minus(surplus), actual)));
+    }
+
+    /** Adds the rows that a failed attempt has left in a log. */
+    void addLogEntries(Operation operation, RowDiff diff) {
+        Former former = Former.withoutEvidence(specification.firstWriterOf(diff.tables(RowDiff.Kind.values())));
+        deviationsOf(operation, Deviation.Kind.STORED, diff).forEach(each -> deviations.add(each.formerly(former)));
+    }
+
+    private List<Deviation> deviationsOf(@Nullable Operation operation, Deviation.Kind kindInDatabase, RowDiff diff) {
+        return diff.lines.stream()
+                .map(line -> {
+                    Deviation.Kind kind = reader.isExternal(line.table()) ? Deviation.Kind.SENT : kindInDatabase;
+                    return Deviation.of(specification, disturbance, operation, kind, diff, line);
+                })
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The running service, as the check of effects uses it. The test's thread calls these methods, and each returns when its work has ended. */
@@ -29,6 +30,9 @@ public interface Service {
      * @param listener is called between the statements of the service, and at the end
      */
     void follow(Operation operation, int step, Duration wait, Runnable listener);
+
+    /** Performs work that counts neither for the test's limits nor for its other checks. */
+    <T> T unplanned(Supplier<T> work);
 
     Disturbance disturbance();
 

@@ -91,8 +91,8 @@ final class StoreReader {
         // The further databases come last, so that they change neither the names nor the links of the other tables.
         for (boolean isFurther : List.of(false, true)) {
             // If the test has no other table, the service's own data must be in the further databases.
-            boolean isDoubtful = isFurther && !all.isEmpty();
-            List<StoredRow> rows = isDoubtful ? reading.further : reading.usual;
+            boolean isSeparate = isFurther && !all.isEmpty();
+            List<StoredRow> rows = isSeparate ? reading.further : reading.usual;
             List<Map<String, Table>> stores = new ArrayList<>();
             byStore.forEach((store, ofStore) -> {
                 Map<String, Table> tables = new LinkedHashMap<>();
@@ -265,6 +265,12 @@ final class StoreReader {
                 .forEach(database ->
                         gaps.add("the shared rows and the rows without an owner in the database " + database));
         return gaps;
+    }
+
+    /** Returns whether a table has the requests to a stub, or the messages of a topic. */
+    boolean isExternal(String name) {
+        Parsed known = parsed.get(name);
+        return known != null && known.table != null && known.table.kind != Table.Kind.ROWS;
     }
 
     boolean isFurther(String table) {

@@ -29,7 +29,7 @@ public final class Table {
         USUAL,
         /** The rows are HTTP requests, with the columns method, path, body and response. */
         STUB,
-        /** The test has not declared the table's database. It may belong to another program, so its differences are only doubtful. */
+        /** The test has not declared the table's database. It may belong to another program, so it is compared separately. */
         FURTHER_DATABASE
     }
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * The usual names of the data that depends on faults. A name matches if one of its words does.
  *
  * <p><b>This list is frozen.</b> It exists so that the correct programs that passed with version 0.6.0 still pass. A word can turn a failure into a
- * question, but no word decides whether data is right. The remedy for a false alarm is {@code ignoring}, and never a further word.
+ * {@link Deviation}, but no word decides whether data is right. The remedy for a false alarm is {@code ignoring}, and never a further word.
  */
 enum Vocabulary {
     /** Columns that count or describe attempts. */

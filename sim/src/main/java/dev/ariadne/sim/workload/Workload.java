@@ -201,7 +201,7 @@ public final class Workload {
         return changeEffects("observing", () -> stores.put("store" + (stores.size() + 1), store));
     }
 
-    /** Names the statuses with which the service marks a request that it has undone. Such a request then raises no question. */
+    /** Names the statuses with which the service marks a request that it has undone. Such a request is then right, even if its client sees that status. */
     public Workload compensatingWith(String... statuses) {
         return changeEffects("compensatingWith", () -> compensated.addAll(List.of(statuses)));
     }

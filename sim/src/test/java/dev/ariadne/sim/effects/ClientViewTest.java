@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -78,13 +79,9 @@ class ClientViewTest {
             return result.differences().stream().map(Difference::identity).toList();
         }
 
-        List<String> questions() {
-            return result.questions().stream().map(Difference::identity).toList();
-        }
-
         void assertSilent() {
             assertThat(failures()).isEmpty();
-            assertThat(questions()).isEmpty();
+            assertThat(result.gaps()).isEmpty();
         }
     }
 
@@ -98,7 +95,7 @@ class ClientViewTest {
         EffectsCheck check = new EffectsCheck(documents.app.settings(), documents.app, () -> learned);
         List<Operation> operations = new ArrayList<>();
         load.accept(documents, operations);
-        return new Checked(check, check.withClientView(check.finish(operations, Duration.ZERO), operations));
+        return new Checked(check, check.finish(operations, Duration.ZERO));
     }
 
     private static Checked check(BiConsumer<Documents, List<Operation>> load) {
@@ -133,28 +130,26 @@ class ClientViewTest {
     }
 
     @Test
-    void read_that_no_order_has_is_a_question() {
+    void read_that_no_order_has_fails() {
         Checked checked = check((documents, load) -> load.add(documents.renameAndCache("draft")));
 
-        assertThat(checked.failures()).isEmpty();
-        assertThat(checked.questions())
+        assertThat(checked.failures())
                 .containsExactly("GET /2 returned an unusual result at the end, although the rows are right");
     }
 
     @Test
-    void stale_read_is_a_question_if_the_operations_before_all_faults_have_it_too() {
+    void stale_read_fails_even_if_the_operations_before_all_faults_have_it_too() {
         Checked checked = check((documents, load) -> {
             addStaleRead(documents, load);
             documents.rows.keySet().forEach(id -> documents.cache.put(id, "old"));
         });
 
-        assertThat(checked.failures()).isEmpty();
-        assertThat(checked.questions())
+        assertThat(checked.failures())
                 .containsExactly("GET /2 returned the result of another order, although the rows are right");
     }
 
     @Test
-    void question_about_one_member_does_not_hide_another_member_that_is_stale() {
+    void finding_about_one_member_does_not_hide_another_member_that_is_stale() {
         Checked checked = check((documents, load) -> {
             addStaleRead(documents, load);
             documents.app.handlers.set(SHOW, operation -> {
@@ -164,8 +159,7 @@ class ClientViewTest {
             });
         });
 
-        assertThat(checked.failures()).hasSize(1);
-        assertThat(checked.questions()).hasSize(1);
+        assertThat(checked.failures()).hasSize(2);
     }
 
     @Test
@@ -203,11 +197,26 @@ class ClientViewTest {
     }
 
     @Test
-    void stale_read_after_a_fault_is_a_question_if_it_may_show_ignored_data() {
+    void stale_read_after_a_fault_fails_even_if_it_may_show_ignored_data() {
         Checked checked = check(documents -> documents.app.ignored.add("document.id"), ClientViewTest::addStaleRead);
 
-        assertThat(checked.failures()).isEmpty();
-        assertThat(checked.questions()).hasSize(1);
+        assertThat(checked.failures()).hasSize(1);
+    }
+
+    @Test
+    void missing_entity_after_a_lost_response_fails_unless_the_client_may_lack_a_cookie() {
+        BiConsumer<Documents, List<Operation>> load = (documents, operations) -> {
+            Operation operation = documents.app.newOperation();
+            documents.app.send(operation, Collections.nCopies(Orders.COPIES_MAX, CREATE));
+            operation.tail.forEach(attempt -> attempt.outcome = Operation.Outcome.FAILED);
+            documents.rows.remove(operation.id);
+            operations.add(operation);
+        };
+        Checked withCookie = check(documents -> documents.app.headers = "Set-Cookie: session=1", load);
+
+        assertThat(check(load).failures()).hasSize(1);
+        assertThat(withCookie.failures()).isEmpty();
+        assertThat(withCookie.result.gaps()).singleElement().asString().contains("GET /2", "cookie");
     }
 
     @Test
@@ -279,8 +288,8 @@ class ClientViewTest {
     }
 
     @Test
-    void two_successes_of_a_request_whose_repetition_is_rejected_are_a_question_unless_they_are_equal() {
-        assertThat(check(ClientViewTest::addTwoRenames).questions())
+    void two_successes_of_a_request_whose_repetition_is_rejected_fail_unless_they_are_equal() {
+        assertThat(check(ClientViewTest::addTwoRenames).failures())
                 .containsExactly(
                         "Two copies of POST /1 succeeded with different responses, although a repetition is rejected");
 
@@ -292,13 +301,12 @@ class ClientViewTest {
     }
 
     @Test
-    void response_that_no_order_with_these_rows_has_is_a_question() {
+    void response_that_no_order_with_these_rows_has_fails() {
         Checked checked = check((documents, load) -> {
             load.add(documents.renameAndCache("new"));
             load.get(0).tail.get(0).body = "{\"token\": 1, \"title\": \"old\"}";
         });
 
-        assertThat(checked.failures()).isEmpty();
-        assertThat(checked.questions()).containsExactly("POST /1 had an unusual response, although the rows are right");
+        assertThat(checked.failures()).containsExactly("POST /1 had an unusual response, although the rows are right");
     }
 }

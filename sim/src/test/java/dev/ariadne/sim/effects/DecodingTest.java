@@ -219,17 +219,14 @@ class DecodingTest {
     }
 
     @Test
-    void duplicate_in_a_further_database_is_only_a_question() {
+    void duplicate_in_a_further_database_is_wrong() {
         Consumer<FakeService> program = app -> app.handle(id -> {
             app.insert("orders", "name", id);
             for (int copy = app.isHit ? 2 : 1; copy > 0; copy--) {
                 app.insert("billing.invoice", "note", id);
             }
         });
-        assertThat(differences(program)).isEmpty();
-        assertThat(FakeService.checkFurtherDatabases(program))
-                .map(Difference::identity)
-                .containsExactly("An operation left extra rows in billing.invoice");
+        assertThat(differences(program)).containsExactly("An operation left extra rows in billing.invoice");
     }
 
     @Test
@@ -241,9 +238,7 @@ class DecodingTest {
             }
         });
         assertThat(differences(program)).isEmpty();
-        assertThat(FakeService.checkFurtherDatabases(program)).isEmpty();
-        FakeService service = new FakeService(1, program);
-        assertThat(Learner.learnForRaces(service.settings(), service).gaps())
+        assertThat(FakeService.check(program).gaps())
                 .contains("the table billing.invoice, which gets different rows from equal operations");
     }
 

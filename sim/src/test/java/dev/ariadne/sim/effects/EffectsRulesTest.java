@@ -111,14 +111,32 @@ class EffectsRulesTest {
     }
 
     @Test
-    void success_with_an_unknown_status_is_doubted() {
+    void success_with_an_unknown_status_fails() {
         EffectsCheck.Result result = FakeService.check(app -> app.handlers.add(operation -> {
             app.insert("orders", "name", operation.id);
             return app.isHit ? 200 : 201;
         }));
 
-        assertThat(result.doubts().values())
-                .containsExactly("POST /0 returned 200 for user-10007, but without faults it always returned 201.");
+        assertThat(result.differences())
+                .map(Difference::identity)
+                .containsExactly("POST /0 returned 200, but without faults and races it always returned 201");
+    }
+
+    @Test
+    void unknown_rejection_that_the_script_accepts_is_excused() {
+        EffectsCheck.Result result = FakeService.check(app -> {
+            app.accepted.add(409);
+            app.handlers.add(operation -> {
+                app.insert("orders", "name", operation.id);
+                return app.isHit ? 409 : 201;
+            });
+        });
+
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.summary().excuses().keySet())
+                .singleElement()
+                .asString()
+                .startsWith("POST /0 returned 409");
     }
 
     @ParameterizedTest
@@ -149,20 +167,17 @@ class EffectsRulesTest {
                 if (app.isHit && undone.contains("refund")) {
                     app.insert("provider", "path", "/refunds", "body", operation.id);
                 }
-                return app.isHit ? response : 200;
+                return app.isHit || response == 202 ? response : 200;
             });
         });
 
         assertThat(result.differences()).hasSize(isRight ? 0 : 1);
         String claim = "The service abandoned POST /0: trip.status is " + status;
         if (status.equals("STORNIERT")) {
-            assertThat(result.questions()).isEmpty();
+            assertThat(result.gaps()).isEmpty();
             assertThat(result.summary().excuses()).containsEntry(claim, List.of("user-10007", "user-10012"));
         } else if (isRight) {
-            assertThat(result.questions())
-                    .map(Difference::identity)
-                    .containsExactly(claim
-                            + ", and it has sent an unusual /refunds to provider and its usual /charges to provider");
+            assertThat(result.gaps()).singleElement().asString().contains("trip.status");
         }
     }
 
@@ -220,20 +235,23 @@ class EffectsRulesTest {
     @ParameterizedTest
     @CsvSource({"1, 1, 20, 0", "1, 0, 20, 1", "2, 1, 20, 1", "1, 2, 20, 1", "0, 1, 20, 1", "1, 1, 2000, 1"})
     void each_charge_of_an_abandoned_request_needs_one_equal_refund(int charges, int refunds, int amount, int found) {
-        assertThat(differences(app -> app.handlers.add(operation -> {
-                    if (app.has("trip", operation.id)) {
-                        return 409;
-                    }
-                    app.insert("trip", "name", operation.id, "status", app.isHit ? "FAILED" : "BOOKED");
-                    app.insert("topic", "key", operation.id, "type", app.isHit ? "TripFailed" : "TripBooked");
-                    IntStream.range(0, app.isHit ? charges : 1)
-                            .forEach(i ->
-                                    app.insert("provider", "path", "/charges", "trip", operation.id, "amount", 20));
-                    IntStream.range(0, app.isHit ? refunds : 0)
-                            .forEach(i ->
-                                    app.insert("provider", "path", "/refunds", "trip", operation.id, "amount", amount));
-                    return app.isHit ? 500 : 200;
-                })))
+        assertThat(differences(app -> {
+                    app.compensated.add("FAILED");
+                    app.handlers.add(operation -> {
+                        if (app.has("trip", operation.id)) {
+                            return 409;
+                        }
+                        app.insert("trip", "name", operation.id, "status", app.isHit ? "FAILED" : "BOOKED");
+                        app.insert("topic", "key", operation.id, "type", app.isHit ? "TripFailed" : "TripBooked");
+                        IntStream.range(0, app.isHit ? charges : 1)
+                                .forEach(i ->
+                                        app.insert("provider", "path", "/charges", "trip", operation.id, "amount", 20));
+                        IntStream.range(0, app.isHit ? refunds : 0)
+                                .forEach(i -> app.insert(
+                                        "provider", "path", "/refunds", "trip", operation.id, "amount", amount));
+                        return app.isHit ? 500 : 200;
+                    });
+                }))
                 .hasSize(found);
     }
 
@@ -296,8 +314,8 @@ class EffectsRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"status, offline, 0", "credit, 0, 1"})
-    void restart_may_reset_a_status_but_not_a_number(String column, String value, int found) {
+    @CsvSource({"status, offline", "credit, 0"})
+    void restart_must_not_change_a_row(String column, String value) {
         assertThat(differences(app -> app.handle(id -> {
                     var device = app.insert("device", "name", id, "credit", 5);
                     app.atRestart.add(() -> device.put(column, value));
@@ -305,7 +323,7 @@ class EffectsRulesTest {
                         app.restart();
                     }
                 })))
-                .hasSize(found);
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -322,31 +340,29 @@ class EffectsRulesTest {
                 .hasSize(found);
     }
 
-    /** Requires a warning, and that the setting in the warning removes it. */
-    private static void assertWarnsAbout(String place, Consumer<FakeService> program) {
+    private static void assertIsNotCompared(String place, Consumer<FakeService> program) {
         EffectsCheck.Result result = FakeService.check(program);
+
         assertThat(result.differences()).isEmpty();
-        assertThat(result.doubts().values()).singleElement().asString().endsWith(".ignoring(\"" + place + "\").");
-
-        EffectsCheck.Result ignoring = FakeService.check(program.andThen(app -> app.ignored.add(place)));
-        assertThat(ignoring.differences()).isEmpty();
-        assertThat(ignoring.doubts()).isEmpty();
+        assertThat(result.gaps()).singleElement().asString().contains(place);
     }
 
     @Test
-    void restart_that_resets_paid_orders_causes_a_warning() {
-        assertWarnsAbout(
-                "orders.status",
-                app -> app.handle(id -> {
-                    var order = app.insert("orders", "name", id, "status", "PAID", "last_error", "none");
-                    app.atRestart.add(() -> order.put("status", "NEW"));
-                    app.atRestart.add(() -> order.remove("last_error"));
-                }));
+    void restart_that_resets_paid_orders_fails_unless_the_test_ignores_their_status() {
+        Consumer<FakeService> program = app -> app.handle(id -> {
+            var order = app.insert("orders", "name", id, "status", "PAID", "last_error", "none");
+            app.atRestart.add(() -> order.put("status", "NEW"));
+            app.atRestart.add(() -> order.remove("last_error"));
+        });
+
+        assertThat(differences(program)).containsExactly("A restart changes orders.status in existing rows");
+        assertThat(differences(program.andThen(app -> app.ignored.add("orders.status"))))
+                .isEmpty();
     }
 
     @Test
-    void event_that_is_missing_from_its_projection_causes_a_warning() {
-        assertWarnsAbout(
+    void event_that_is_missing_from_its_projection_is_not_compared() {
+        assertIsNotCompared(
                 "account_events",
                 app -> app.handlers.add(operation -> {
                     app.insert("account_events", "name", operation.id, "amount", 20);
@@ -359,8 +375,8 @@ class EffectsRulesTest {
     }
 
     @Test
-    void missing_update_time_causes_a_warning() {
-        assertWarnsAbout(
+    void missing_update_time_is_not_compared() {
+        assertIsNotCompared(
                 "page.updated_at",
                 app -> app.handle(id -> app.insert("page", "name", id, "updated_at", app.isHit ? null : "2026-01-01")));
     }
@@ -371,7 +387,7 @@ class EffectsRulesTest {
                 app -> app.handle(id -> app.insert("page", "name", id, "lastupdatetime", app.random.nextInt())));
 
         assertThat(result.differences()).isEmpty();
-        assertThat(result.doubts()).isEmpty();
+        assertThat(result.gaps()).isEmpty();
     }
 
     @ParameterizedTest
@@ -439,11 +455,8 @@ class EffectsRulesTest {
         });
 
         assertThat(result.differences()).isEmpty();
-        assertThat(result.summary().notCompared()).containsOnlyKeys("job.worker", "job.site", "job.note", "job.day");
-        assertThat(result.questions())
-                .map(Difference::identity)
-                .containsExactly(
-                        "After a fault, job.attempts is 2 instead of 1", "After a fault, error_log has an unusual row");
+        assertThat(result.summary().notCompared())
+                .containsOnlyKeys("job.worker", "job.site", "job.note", "job.day", "job.attempts", "error_log");
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,10 @@ final class FakeService implements Service {
     final List<ToIntFunction<Operation>> handlers = new ArrayList<>();
     final List<String> ignored = new ArrayList<>();
     final List<String> compensated = new ArrayList<>();
+
+    /** The statuses of rejections that the script accepts. */
+    final List<Integer> accepted = new ArrayList<>();
+
     final Random random;
     final List<Runnable> atRestart = new ArrayList<>();
     String process;
@@ -33,6 +38,7 @@ final class FakeService implements Service {
     final List<Integer> reads = new ArrayList<>();
 
     String body = "";
+    String headers = "";
 
     /** Whether the current request should misbehave. */
     boolean isHit;
@@ -119,17 +125,6 @@ final class FakeService implements Service {
                 Duration.ofSeconds(400));
     }
 
-    /** Learns a program, and returns the questions about its further databases after one operation that is hit. */
-    static List<Difference> checkFurtherDatabases(Consumer<FakeService> program) {
-        FakeService service = new FakeService(1, program);
-        EffectsCheck check = Learner.learnForRaces(service.settings(), service);
-        List<Operation> load = List.of(service.newOperation());
-        service.isHit = true;
-        service.send(load.get(0), List.of(0));
-        check.finish(load, Duration.ZERO);
-        return check.checkFurtherDatabases(load, Duration.ofMinutes(1));
-    }
-
     /** Adds a request that always returns 200. */
     void handle(Consumer<String> handler) {
         handlers.add(operation -> {
@@ -153,6 +148,17 @@ final class FakeService implements Service {
 
     boolean has(String table, Object value) {
         return tables.get(table).stream().anyMatch(row -> row.containsValue(value));
+    }
+
+    /** Returns the first row of a table that contains a value, without its key. */
+    String jsonOf(String table, Object value) {
+        return tables.get(table).stream()
+                .filter(row -> row.containsValue(value))
+                .limit(1)
+                .flatMap(row -> row.entrySet().stream())
+                .filter(cell -> !cell.getKey().equals("id") && cell.getValue() != null)
+                .map(cell -> "\"" + cell.getKey() + "\": \"" + cell.getValue() + "\"")
+                .collect(Collectors.joining(", ", "{", "}"));
     }
 
     static void add(Map<String, Object> account, int amount) {
@@ -199,9 +205,12 @@ final class FakeService implements Service {
         Attempt attempt = new Attempt(step, now);
         body = "";
         int status = handlers.get(step).applyAsInt(operation);
-        attempt.outcome = status < 300 ? Outcome.ACKNOWLEDGED : status < 500 ? Outcome.REJECTED : Outcome.FAILED;
+        attempt.outcome = status < 300 || accepted.contains(status)
+                ? Outcome.ACKNOWLEDGED
+                : status < 500 ? Outcome.REJECTED : Outcome.FAILED;
         attempt.result = "returned " + status;
         attempt.body = body;
+        attempt.wholeResponse = headers;
         events += 100;
         return attempt;
     }
@@ -218,6 +227,11 @@ final class FakeService implements Service {
     /** Lets a handler show its rows so far, as a commit does. */
     void commit() {
         afterCommit.run();
+    }
+
+    @Override
+    public <T> T unplanned(Supplier<T> work) {
+        return work.get();
     }
 
     @Override

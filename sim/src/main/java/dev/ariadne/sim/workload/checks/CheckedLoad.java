@@ -207,29 +207,20 @@ public final class CheckedLoad {
                 "The workload %s has more than %s operations, which is too many for the check of effects. Lower its load with threads or every.",
                 load.name(),
                 OPERATIONS_MAX);
-        List<Operation> all = List.copyOf(operations.values());
-        EffectsCheck.Result ofRows = check.finish(all, Duration.ofNanos(harness.nanosLeft() / 4));
-        List<Difference> ofFurtherDatabases =
-                check.checkFurtherDatabases(all, Duration.ofNanos(harness.nanosLeft() / 4));
-        // The test has not planned the final reads, so they count neither for its limits nor for its other checks.
-        EffectsCheck.Result result = harness.asReference(() -> check.withClientView(ofRows, all));
+        EffectsCheck.Result result =
+                check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
         harness.effectsChecked(check, result);
-        reportGaps();
+        reportGaps(result);
         hasWrongData = !result.differences().isEmpty();
         if (hasWrongData && learnsEffects(harness) && !check.behavesAsLearned()) {
             harness.inconclusiveIf(() -> true);
         }
-        result.differences().forEach(each -> report(GenericCheck.WRONG_DATA, each, Observation.Certainty.INDEPENDENT));
-        result.doubts()
-                .forEach((step, doubt) -> harness.alarms()
-                        .report(Observation.doubtful(GenericCheck.WRONG_DATA, doubt, stackOf(step), null)));
-        result.questions().forEach(each -> report(GenericCheck.DOUBTFUL_DATA, each, Observation.Certainty.QUESTION));
-        ofFurtherDatabases.forEach(each -> report(GenericCheck.DOUBTFUL_DATA, each, Observation.Certainty.QUESTION));
+        result.differences().forEach(this::report);
         return result;
     }
 
-    private void reportGaps() {
-        List<String> gaps = new ArrayList<>(check.gaps());
+    private void reportGaps(EffectsCheck.Result result) {
+        List<String> gaps = new ArrayList<>(result.gaps());
         // Ariadne cannot know which server a store of the test reads.
         String reason = effects.stores().isEmpty()
                 ? ". The service uses that server, but the check of effects reads it only if you add its data with observing"
@@ -240,14 +231,16 @@ public final class CheckedLoad {
         gaps.forEach(gap -> Services.tolerate(load.machine(), new Tolerated(Tolerated.Kind.UNOBSERVED_DATA, gap, gap)));
     }
 
-    private void report(GenericCheck kind, Difference difference, Observation.Certainty certainty) {
+    private void report(Difference difference) {
         load.harness().world().trace().attach(difference.data());
         Alarm alarm = alarmOf(difference, difference.step(), difference.evidence());
         Difference.Former former = difference.former();
         if (former != null) {
             alarm.formerly(former.title(), alarmOf(difference, former.step(), former.evidence()));
         }
-        load.harness().alarms().report(new Observation.OfCheck(kind, alarm, certainty));
+        load.harness()
+                .alarms()
+                .report(new Observation.OfCheck(GenericCheck.WRONG_DATA, alarm, Observation.Certainty.INDEPENDENT));
     }
 
     private Alarm alarmOf(Difference difference, int step, Evidence evidence) {

@@ -216,6 +216,11 @@ final class LoadService implements Service {
     }
 
     @Override
+    public <T> T unplanned(Supplier<T> work) {
+        return load.harness().asReference(work);
+    }
+
+    @Override
     public Disturbance disturbance() {
         boolean hasClockFault = harness.faults().begun().stream()
                 .anyMatch(each ->

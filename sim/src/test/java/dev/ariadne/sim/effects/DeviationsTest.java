@@ -12,18 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which differences of rows are failures, and which are questions. */
+/** Tests which differences of rows are failures, and which are only listed as not compared. */
 @Tag("live")
-class DoubtfulDataTest {
+class DeviationsTest {
     enum Verdict {
         PASS,
-        QUESTION,
+        NOT_COMPARED,
         FAILURE
     }
 
@@ -31,13 +33,24 @@ class DoubtfulDataTest {
         EffectsCheck.Result result = FakeService.check(program.andThen(app -> app.disturbance = disturbance));
         return !result.differences().isEmpty()
                 ? Verdict.FAILURE
-                : result.questions().isEmpty() ? Verdict.PASS : Verdict.QUESTION;
+                : result.gaps().isEmpty() ? Verdict.PASS : Verdict.NOT_COMPARED;
     }
 
-    private static List<Evidence> evidenceOf(Consumer<FakeService> program) {
-        EffectsCheck.Result result = FakeService.check(program);
-        assertThat(result.differences()).isEmpty();
-        return result.questions().stream().map(Difference::evidence).toList();
+    /** Returns the evidence of the differences that a read of the whole row makes visible. */
+    private static List<Evidence> evidenceOf(String table, Consumer<FakeService> program) {
+        List<Difference> differences =
+                FakeService.check(showing(table, program)).differences();
+        assertThat(differences).isNotEmpty();
+        return differences.stream().map(Difference::evidence).toList();
+    }
+
+    /** Precedes the requests of a program with a read, which returns the operation's first row of a table. */
+    private static Consumer<FakeService> showing(String table, Consumer<FakeService> program) {
+        return app -> {
+            app.reads.add(0);
+            app.handle(id -> app.body = app.jsonOf(table, id));
+            program.accept(app);
+        };
     }
 
     /** The first request creates a row with the given value. The second one changes it once, and differently if it is hit. */
@@ -54,34 +67,125 @@ class DoubtfulDataTest {
     }
 
     @Test
-    void question_shows_the_difference_and_its_setting_removes_it() {
-        Consumer<FakeService> program = updating("versuche", 0, 1, 2);
+    void addition_that_no_response_shows_is_listed_as_not_compared() {
+        EffectsCheck.Result result = FakeService.check(updating("versuche", 0, 1, 2));
 
-        assertThat(FakeService.check(program).questions())
-                .map(each -> each.data().detail())
-                .containsExactly("""
-                After a fault, account.versuche is 2 instead of 1 (user-10009, and 1 more operation).
-                Responses: POST /1 returned 200.
-                                     closest serial order   this run
-                  account.versuche   1                      2
-                This is harmless if the data only records an attempt or an error, and a bug if a request took effect twice or only in part.
-                If it is harmless, accept the question, or add .ignoring("account.versuche").""");
-        assertThat(evidenceOf(program.andThen(app -> app.ignored.add("account.versuche"))))
-                .isEmpty();
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.gaps())
+                .containsExactly(
+                        "the data in account.versuche, because it differs from the serial orders, but no response, stub or topic shows the difference");
+        assertThat(result.summary().notCompared()).containsKey("account.versuche");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"points", "attempts"})
+    void addition_that_a_read_shows_is_one_failure_and_its_setting_removes_it(String column) {
+        Consumer<FakeService> program = showing("account", updating(column, 0, 1, 2));
+        EffectsCheck.Result result = FakeService.check(program);
+
+        assertThat(result.differences())
+                .singleElement()
+                .extracting(each -> each.data().detail())
+                .asString()
+                .startsWith("After a fault, account." + column + " is 2 instead of 1 (user-")
+                .endsWith("""
+                        A response differs too: GET /0.body/# is 2 instead of 1.
+                        If that is correct, add .ignoring("account.#", "GET /0.body/#").""".replace("#", column));
+        assertThat(result.gaps()).isEmpty();
+        List<String> names = List.of("account." + column, "GET /0.body/" + column);
+        assertThat(verdictOf(Disturbance.FAULTS, program.andThen(app -> app.ignored.addAll(names))))
+                .isEqualTo(Verdict.PASS);
+    }
+
+    @Test
+    void addition_that_only_the_response_of_its_write_shows_fails() {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handle(id -> {
+                            if (!app.has("member", id)) {
+                                app.insert("member", "name", id, "points", app.isHit ? 20 : 10);
+                            }
+                            app.body = app.jsonOf("member", id);
+                        })))
+                .isEqualTo(Verdict.FAILURE);
+    }
+
+    @Test
+    void read_of_another_table_does_not_show_an_addition() {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        showing(
+                                "orders",
+                                app -> app.handle(id -> {
+                                    app.insert("orders", "name", id);
+                                    app.insert("outbox", "name", id, "versuche", app.isHit ? 2 : 1);
+                                }))))
+                .isEqualTo(Verdict.NOT_COMPARED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"job, true, NOT_COMPARED", "provider, true, FAILURE", "topic, true, FAILURE", "provider, false, FAILURE"
+    })
+    void bookkeeping_is_wrong_in_a_call_or_a_message(String table, boolean hasOwner, Verdict verdict) {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        app -> app.handle(id ->
+                                app.insert(table, "name", hasOwner ? id : "any", "duration", app.isHit ? 120 : 60))))
+                .isEqualTo(verdict);
+    }
+
+    @Test
+    void date_that_no_request_moves_is_wrong_if_a_read_returns_it() {
+        assertThat(verdictOf(
+                        Disturbance.FAULTS,
+                        showing("account", updating("due", "2026-01-01", "2026-01-01", "2026-01-15"))))
+                .isEqualTo(Verdict.FAILURE);
+    }
+
+    @Test
+    void abandoned_request_that_a_read_shows_fails_unless_the_test_declares_its_status() {
+        Consumer<FakeService> program = showing("rental", abandoning("STORNIERT", true, 1));
+
+        assertThat(FakeService.check(program).differences())
+                .singleElement()
+                .extracting(each -> each.data().detail())
+                .asString()
+                .endsWith("add .compensatingWith(\"STORNIERT\").");
+        assertThat(verdictOf(Disturbance.FAULTS, program.andThen(app -> app.compensated.add("STORNIERT"))))
+                .isEqualTo(Verdict.PASS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"topic", "provider"})
+    void abandoned_request_fails_if_it_has_sent_something_that_undoes_no_call(String table) {
+        assertThat(FakeService.check(abandoning("STORNIERT", true, 0).andThen(app -> {
+                            ToIntFunction<Operation> rent = app.handlers.get(0);
+                            app.handlers.set(0, operation -> {
+                                if (app.isHit) {
+                                    app.insert(table, "path", "/apologies", "body", operation.id);
+                                }
+                                return rent.applyAsInt(operation);
+                            });
+                        }))
+                        .differences())
+                .singleElement()
+                .extracting(Difference::identity)
+                .asString()
+                .startsWith("The service abandoned");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "points, 0, 1, 2, FAULTS, QUESTION",
+        "points, 0, 1, 2, FAULTS, NOT_COMPARED",
         "points, 0, 1, 2, NONE, FAILURE",
         "points, 0, 1, 0, FAULTS, FAILURE",
         "points, 100, 90, 80, FAULTS, FAILURE",
         "failed_attempts, 0, 1, 1, FAULTS, PASS",
-        "failed_attempts, 0, 1, 2, NONE, QUESTION",
-        "version, 0, 1, 0, FAULTS, QUESTION",
-        "retries, 3, 3, 2, FAULTS, QUESTION",
-        "version, 0, 2, 1, FAULTS, QUESTION",
-        "fehler, , , timeout, FAULTS, QUESTION",
+        "failed_attempts, 0, 1, 2, NONE, NOT_COMPARED",
+        "version, 0, 1, 0, FAULTS, NOT_COMPARED",
+        "retries, 3, 3, 2, FAULTS, NOT_COMPARED",
+        "version, 0, 2, 1, FAULTS, NOT_COMPARED",
+        "fehler, , , timeout, FAULTS, NOT_COMPARED",
         "note, , seen, , FAULTS, FAILURE"
     })
     void only_an_addition_or_a_known_name_softens_a_wrong_value(
@@ -93,9 +197,9 @@ class DoubtfulDataTest {
     @ParameterizedTest
     @CsvSource({
         "failures, 1, PASS",
-        "failures, 2, QUESTION",
+        "failures, 2, NOT_COMPARED",
         "failures, 0, FAILURE",
-        "next_val, 2, QUESTION",
+        "next_val, 2, NOT_COMPARED",
         "next_val, 0, FAILURE",
         "total, 2, FAILURE"
     })
@@ -108,29 +212,6 @@ class DoubtfulDataTest {
                     });
                 }))
                 .isEqualTo(verdict);
-    }
-
-    @Test
-    void read_that_shows_a_doubtful_value_raises_no_second_question() {
-        Consumer<FakeService> program = app -> {
-            Map<String, Map<String, Object>> rows = new HashMap<>();
-            app.reads.add(0);
-            app.handle(id -> app.body =
-                    rows.containsKey(id) ? "{\"attempts\": " + rows.get(id).get("attempts") + "}" : "{}");
-            app.handle(id ->
-                    rows.computeIfAbsent(id, any -> app.insert("job", "name", id, "attempts", app.isHit ? 2 : 1)));
-        };
-        FakeService reference = new FakeService(1, program);
-        Learned learned = Learner.learn(reference.settings(), reference);
-        FakeService app = new FakeService(2, program);
-        EffectsCheck check = new EffectsCheck(app.settings(), app, () -> learned);
-        List<Operation> load = List.of(app.newOperation());
-        app.isHit = true;
-        app.advance(load.get(0), List.of(0, 1));
-
-        assertThat(check.withClientView(check.finish(load, Duration.ZERO), load).questions())
-                .map(Difference::identity)
-                .containsExactly("After a fault, job.attempts is 2 instead of 1");
     }
 
     @Test
@@ -154,15 +235,15 @@ class DoubtfulDataTest {
         });
 
         assertThat(result.differences()).isEmpty();
-        assertThat(result.questions()).isEmpty();
+        assertThat(result.gaps()).isEmpty();
         assertThat(result.summary().notCompared())
                 .containsOnlyKeys("statistics.duration (shared rows and rows without an owner)");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "protokoll, true, QUESTION",
-        "protokoll, false, QUESTION",
+        "protokoll, true, NOT_COMPARED",
+        "protokoll, false, NOT_COMPARED",
         "charge, true, FAILURE",
         "provider, true, FAILURE",
         "provider, false, FAILURE"
@@ -212,7 +293,7 @@ class DoubtfulDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LAEUFT, FAILURE", "AUFGEGEBEN, QUESTION"})
+    @CsvSource({"LAEUFT, FAILURE", "AUFGEGEBEN, NOT_COMPARED"})
     void background_work_may_end_in_a_new_state_but_not_in_a_passing_one(String status, Verdict verdict) {
         assertThat(verdictOf(
                         Disturbance.FAULTS,
@@ -251,20 +332,20 @@ class DoubtfulDataTest {
 
     @Test
     void request_with_a_new_numeric_status_must_restore_the_shared_numbers() {
-        assertThat(verdictOf(Disturbance.FAULTS, abandoning(9, true, 1))).isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.FAULTS, abandoning(9, true, 1))).isEqualTo(Verdict.NOT_COMPARED);
         assertThat(verdictOf(Disturbance.FAULTS, abandoning(9, false, 1))).isEqualTo(Verdict.FAILURE);
         assertThat(verdictOf(Disturbance.NONE, abandoning(9, true, 1))).isEqualTo(Verdict.FAILURE);
     }
 
     @Test
     void identity_has_the_column_the_state_and_the_calls_but_no_count() {
-        assertThat(evidenceOf(updating("versuche", 0, 1, 2)))
-                .isEqualTo(evidenceOf(updating("versuche", 0, 1, 7)))
-                .isNotEqualTo(evidenceOf(updating("points", 0, 1, 2)));
-        assertThat(evidenceOf(abandoning(9, true, 1)))
-                .isEqualTo(evidenceOf(abandoning(9, true, 2)))
-                .isNotEqualTo(evidenceOf(abandoning(8, true, 1)))
-                .isNotEqualTo(evidenceOf(abandoning(9, true, 0)));
+        assertThat(evidenceOf("account", updating("versuche", 0, 1, 2)))
+                .isEqualTo(evidenceOf("account", updating("versuche", 0, 1, 7)))
+                .isNotEqualTo(evidenceOf("account", updating("points", 0, 1, 2)));
+        assertThat(evidenceOf("rental", abandoning(9, true, 1)))
+                .isEqualTo(evidenceOf("rental", abandoning(9, true, 2)))
+                .isNotEqualTo(evidenceOf("rental", abandoning(8, true, 1)))
+                .isNotEqualTo(evidenceOf("rental", abandoning(9, true, 0)));
     }
 
     @ParameterizedTest
@@ -284,9 +365,9 @@ class DoubtfulDataTest {
     }
 
     @Test
-    void numbers_may_begin_again_after_a_fault() {
+    void numbers_must_not_begin_again_after_a_fault() {
         assertThat(verdictOf(Disturbance.FAULTS, numbering("M-%d", 1, last -> 1)))
-                .isEqualTo(Verdict.QUESTION);
+                .isEqualTo(Verdict.FAILURE);
         assertThat(verdictOf(Disturbance.NONE, numbering("M-%d", 1, last -> 1))).isEqualTo(Verdict.FAILURE);
     }
 
@@ -311,9 +392,9 @@ class DoubtfulDataTest {
     }
 
     @Test
-    void numbers_may_restart_on_another_day() {
+    void numbers_must_not_begin_again_on_another_day() {
         assertThat(verdictOf(Disturbance.FAULTS_OF_CLOCKS, numbering("%d", 1, last -> 1)))
-                .isEqualTo(Verdict.QUESTION);
+                .isEqualTo(Verdict.FAILURE);
         assertThat(verdictOf(Disturbance.FAULTS, app -> {
                     int[] last = {0};
                     app.handle(id -> {
@@ -324,12 +405,12 @@ class DoubtfulDataTest {
                         }
                     });
                 }))
-                .isEqualTo(Verdict.QUESTION);
+                .isEqualTo(Verdict.FAILURE);
     }
 
     @ParameterizedTest
-    @CsvSource({"invoice, QUESTION", "shipment, FAILURE"})
-    void abandoned_request_explains_duplicate_numbers_only_in_its_tables(String table, Verdict verdict) {
+    @ValueSource(strings = {"invoice", "shipment"})
+    void abandoned_request_explains_no_duplicate_number(String table) {
         assertThat(verdictOf(Disturbance.FAULTS, app -> {
                     int[] last = {0};
                     app.compensated.add("STORNIERT");
@@ -347,7 +428,7 @@ class DoubtfulDataTest {
                         return app.isHit ? 500 : 200;
                     });
                 }))
-                .isEqualTo(verdict);
+                .isEqualTo(Verdict.FAILURE);
     }
 
     @Test
@@ -355,13 +436,13 @@ class DoubtfulDataTest {
         assertThat(verdictOf(Disturbance.NONE, racing(countingAttempts("seen"))))
                 .isEqualTo(Verdict.FAILURE);
         assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("new"))).isEqualTo(Verdict.FAILURE);
-        assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("seen"))).isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("seen"))).isEqualTo(Verdict.NOT_COMPARED);
     }
 
     @Test
     void racing_copies_may_increment_a_version_only_once() {
         assertThat(verdictOf(Disturbance.NONE, racing(counting("version", "seen"))))
-                .isEqualTo(Verdict.QUESTION);
+                .isEqualTo(Verdict.NOT_COMPARED);
         assertThat(verdictOf(Disturbance.FAULTS, counting("version", "new"))).isEqualTo(Verdict.FAILURE);
     }
 
@@ -384,22 +465,24 @@ class DoubtfulDataTest {
 
     @Test
     void race_fails_only_for_a_date_that_requests_move() {
-        assertThat(verdictOf(Disturbance.NONE, racing(postponing(0)))).isEqualTo(Verdict.QUESTION);
+        assertThat(verdictOf(Disturbance.NONE, racing(postponing(0)))).isEqualTo(Verdict.NOT_COMPARED);
         assertThat(verdictOf(Disturbance.NONE, racing(postponing(30)))).isEqualTo(Verdict.FAILURE);
     }
 
     @Test
-    void date_that_an_undisturbed_operation_shifts_too_is_a_question() {
-        assertThat(verdictOf(Disturbance.FAULTS, app -> {
-                    LocalDate[] free = {LocalDate.of(2026, 1, 2)};
-                    Map<String, Map<String, Object>> rows = new HashMap<>();
-                    app.handle(id -> rows.computeIfAbsent(id, any -> app.insert("parcel", "name", id, "due", free[0])));
-                    app.handle(id -> {
-                        rows.get(id).put("due", free[0].plusWeeks(1));
-                        free[0] = free[0].plusDays(app.isHit ? 1 : 0);
-                    });
-                }))
-                .isEqualTo(Verdict.QUESTION);
+    void date_that_an_undisturbed_operation_shifts_too_is_not_compared() {
+        EffectsCheck.Result result = FakeService.check(app -> {
+            LocalDate[] free = {LocalDate.of(2026, 1, 2)};
+            Map<String, Map<String, Object>> rows = new HashMap<>();
+            app.handle(id -> rows.computeIfAbsent(id, any -> app.insert("parcel", "name", id, "due", free[0])));
+            app.handle(id -> {
+                rows.get(id).put("due", free[0].plusWeeks(1));
+                free[0] = free[0].plusDays(app.isHit ? 1 : 0);
+            });
+        });
+
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.summary().notCompared().get("parcel.due")).startsWith("its date differs");
     }
 
     private static Consumer<FakeService> postponing(int usualDays) {
@@ -416,7 +499,7 @@ class DoubtfulDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"payment, 200, FAILURE", "payment, 500, FAILURE", "attempt_log, 200, QUESTION"})
+    @CsvSource({"payment, 200, FAILURE", "payment, 500, FAILURE", "attempt_log, 200, NOT_COMPARED"})
     void row_that_differs_only_in_its_ordinal_is_a_duplicate(String table, int status, Verdict verdict) {
         assertThat(verdictOf(
                         Disturbance.FAULTS,
@@ -449,7 +532,7 @@ class DoubtfulDataTest {
         "2026-01-01T00:00:07Z, 2026-01-02T00:00:07Z, 2026-01-01T23:58:00Z, FAULTS, PASS",
         "2026-01-01, 2026-01-02, 2026-01-01, FAULTS, FAILURE",
         "1767225600000, 1767312000000, 1767398400000, FAULTS, FAILURE",
-        "2026-01-01, 2026-01-01, 2026-01-02, FAULTS, QUESTION"
+        "2026-01-01, 2026-01-01, 2026-01-02, FAULTS, NOT_COMPARED"
     })
     void dates_are_compared_by_whole_days(
             String first, String usual, String ifHit, Disturbance disturbance, Verdict verdict) {
@@ -480,7 +563,7 @@ class DoubtfulDataTest {
     }
 
     @Test
-    void number_from_background_work_may_name_a_batch() {
+    void number_from_background_work_must_be_unique() {
         assertThat(verdictOf(Disturbance.FAULTS, app -> {
                     int[] batch = {0};
                     app.handle(id -> {
@@ -488,7 +571,7 @@ class DoubtfulDataTest {
                         app.after(1, () -> app.insert("export", "name", id, "batch", number));
                     });
                 }))
-                .isEqualTo(Verdict.QUESTION);
+                .isEqualTo(Verdict.FAILURE);
     }
 
     @Test

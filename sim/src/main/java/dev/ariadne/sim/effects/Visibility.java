@@ -1,0 +1,56 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Sets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Separates the deviations that a response, a stub or a topic shows from those that only the database has. */
+final class Visibility {
+    static final String REASON =
+            "it differs from the serial orders, but no response, stub or topic shows the difference";
+
+    /** The visible deviations, each with the sentences that say what shows it and how to declare it correct. */
+    final Map<Deviation, String> visible = new LinkedHashMap<>();
+
+    /** The tables and columns whose deviations are all invisible. */
+    final Set<String> invisiblePlaces = new TreeSet<>();
+
+    /** @param responses the response that shows the rows of an operation, if there is one */
+    Visibility(List<Deviation> deviations, Map<Operation, ClientMismatch> responses, ClientView view) {
+        for (Deviation deviation : deviations) {
+            explain(deviation, responses, view)
+                    .ifPresentOrElse(
+                            text -> visible.put(deviation, text), () -> invisiblePlaces.add(deviation.place()));
+        }
+        visible.keySet().forEach(deviation -> invisiblePlaces.remove(deviation.place()));
+    }
+
+    private static Optional<String> explain(
+            Deviation deviation, Map<Operation, ClientMismatch> responses, ClientView view) {
+        Optional<Operation> owner = Optional.ofNullable(deviation.operation());
+        return switch (deviation.kind()) {
+            case SENT ->
+                Optional.of(
+                        "The service has sent this difference to a stub or a topic.\n" + remedy(deviation, Set.of()));
+            case STORED ->
+                owner.map(responses::get)
+                        .map(response -> "A response differs too: " + response.describeValues() + ".\n"
+                                + remedy(deviation, response.places()));
+            case DATE ->
+                owner.flatMap(operation -> view.requestThatReturns(
+                                operation, deviation.diff().lines.get(0).after()))
+                        .map(request -> request + " returns this date.\n" + remedy(deviation, Set.of()));
+        };
+    }
+
+    private static String remedy(Deviation deviation, Set<String> ofResponse) {
+        return deviation.status().isEmpty()
+                ? "If that is correct, add " + Learned.settingFor(Sets.union(Set.of(deviation.place()), ofResponse))
+                        + "."
+                : "If the service has undone the request, add .compensatingWith(\"" + deviation.status() + "\").";
+    }
+}
