@@ -105,6 +105,15 @@ final class Dependent {
         }
     }
 
+    static class TwoAssertions {
+        @Test
+        void fails_at_either_statement() {
+            int die = new Random().nextInt(6);
+            assertThat(die).isNotEqualTo(0);
+            assertThat(die).isLessThan(5);
+        }
+    }
+
     static class Midnight {
         @Test
         void reads_the_date_twice() throws InterruptedException {

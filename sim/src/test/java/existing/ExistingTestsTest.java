@@ -32,7 +32,7 @@ class ExistingTestsTest {
                         entry("skips_an_argument(int)[2]", "ABORTED Assumption failed: only the first"),
                         entry("disabled()", "ABORTED skipped: an example of a disabled test"),
                         entry("simulated_already(Sim)[1]", "SUCCESSFUL"));
-        assertThat(summary()).doesNotContain("Passing");
+        assertThat(summary()).doesNotContain("Finding", "Passed only on a plain JVM");
     }
 
     @Test
@@ -41,8 +41,8 @@ class ExistingTestsTest {
                         .values())
                 .containsOnly("SUCCESSFUL");
         assertThat(summary())
-                .contains(
-                        "Runs: 4.\nNot checked on a plain JVM: 4 tests only simulated in this mode. A machine can miss data races");
+                .containsPattern(
+                        "Runs: 4.\nNot checked:\n  - (\\S+, ){3}\\S+: Only simulated in this mode. A machine can miss data races");
     }
 
     @Test
@@ -70,7 +70,7 @@ class ExistingTestsTest {
                 "existing.folder", folder.toString());
         System.getProperties().putAll(properties);
         try {
-            assertThat(run(Examples.Surroundings.class, "sim.all=true sim.processors=7 sim.seeds=2"))
+            assertThat(run(Examples.Surroundings.class, "sim.all=true sim.processors=7 sim.seeds=2 sim.vary=false"))
                     .containsOnly(
                             entry("sees_the_build()", "SUCCESSFUL"), entry("changes_the_project()", "SUCCESSFUL"));
         } finally {
@@ -86,8 +86,7 @@ class ExistingTestsTest {
         assertThat(report)
                 .startsWith("FAILED Race on total in localhost: ")
                 .contains("Assertion failed at Examples.java", "passing seeds would confirm a fix", "-Dsim.all=true");
-        assertThat(summary())
-                .containsSubsequence("Races:", "Examples$Racy.counts_both_threads (", ")\n    Race on total");
+        assertThat(summary()).containsSubsequence("\nRace: Examples$Racy.counts_both_threads (", ")\n  Race on total");
 
         assertThat(only(run(Examples.Racy.class, "sim.all=true sim.plan=" + find("-Dsim.plan=([^\\s']+)", report))))
                 .contains(find("(hash \\w+)", report));

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Ordinary tests of {@link Notes}, which {@link AdviceTest} runs with injected faults. */
+/** Ordinary tests of {@link Notes}, which {@link InjectedFaultsTest} runs with injected faults. */
 final class NotesExamples {
     private static final Path FILE = Path.of("/tmp/note");
 

@@ -40,6 +40,16 @@ final class SuiteRuns {
                 tests.stream().map(DiscoverySelectors::selectClass).toList(), options, new ArrayList<>(), filters);
     }
 
+    /** Runs tests with the accepted file of a project. */
+    static Map<String, String> inProject(Path top, List<Class<?>> tests, String options) {
+        System.setProperty("sim.top", top.toString());
+        try {
+            return run(tests, options);
+        } finally {
+            System.clearProperty("sim.top");
+        }
+    }
+
     /** Runs the test and the options of a report's replay line. */
     static String replay(Class<?> type, String report) {
         String line = find("Replay: (.*)", report);

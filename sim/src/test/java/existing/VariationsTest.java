@@ -96,8 +96,9 @@ class VariationsTest {
         assertThat(only(run(Dependent.TwoCauses.class, "sim.all=reproduce" + FIXED)))
                 .startsWith("FAILED The test fails in the time zone America/Chicago")
                 .containsSubsequence(
-                        "Another cause: The test fails with the locale tr-TR", "Replay: ", "-Dsim.locale=tr-TR");
-        assertThat(SuiteRuns.summary()).contains("    Another cause: The test fails with the locale tr-TR");
+                        "Another cause: The test fails with the locale tr-TR", "Its replay: ", "-Dsim.locale=tr-TR");
+        assertThat(SuiteRuns.summary())
+                .contains("Findings: 1.", "\n  Another cause: The test fails with the locale tr-TR");
     }
 
     @Test

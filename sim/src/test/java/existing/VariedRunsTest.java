@@ -1,5 +1,6 @@
 package existing;
 
+import static existing.SuiteRuns.inProject;
 import static existing.SuiteRuns.only;
 import static existing.SuiteRuns.replay;
 import static existing.SuiteRuns.run;
@@ -7,8 +8,11 @@ import static existing.SuiteRuns.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("live")
 class VariedRunsTest {
@@ -17,18 +21,28 @@ class VariedRunsTest {
     }
 
     @Test
-    void failure_of_a_varied_run_warns_and_replays() throws IOException {
-        assertThat(resultWith("sim.strict=false")).isEqualTo("SUCCESSFUL");
+    void failure_of_a_varied_run_fails_the_build_and_replays() throws IOException {
+        assertThat(resultWith("")).startsWith("FAILED");
 
-        assertThat(summary()).contains("1 passed, and 0 failed", "Warnings:", "failing run");
+        assertThat(summary()).contains("0 passed, and 1 failed", "Flaky test: ", "failing run");
         assertThat(replay(FileExamples.Polled.class, summary()))
                 .startsWith("FAILED")
                 .contains("text");
     }
 
     @Test
-    void strict_build_fails_unless_the_variations_are_off() {
-        assertThat(resultWith("sim.strict=true")).startsWith("FAILED");
-        assertThat(resultWith("sim.strict=true sim.vary=false")).isEqualTo("SUCCESSFUL");
+    void build_passes_without_the_variations() {
+        assertThat(resultWith("sim.vary=false")).isEqualTo("SUCCESSFUL");
+    }
+
+    @Test
+    void failure_of_a_varied_run_can_be_accepted(@TempDir Path top) {
+        for (String option : List.of("sim.accept=true", "sim.accept=false")) {
+            assertThat(only(inProject(
+                            top,
+                            List.of(FileExamples.Polled.class),
+                            "sim.all=true sim.seeds=1 sim.shrink=0 " + option)))
+                    .startsWith("ABORTED Accepted in ariadne-accepted.txt");
+        }
     }
 }

@@ -1,11 +1,13 @@
 package existing;
 
+import static existing.SuiteRuns.inProject;
 import static existing.SuiteRuns.only;
 import static existing.SuiteRuns.replay;
 import static existing.SuiteRuns.run;
 import static existing.SuiteRuns.runAsGiven;
 import static existing.SuiteRuns.summary;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import java.io.IOException;
@@ -48,7 +50,7 @@ class VerdictsTest {
 
         assertThat(results.get("expects_the_default_unit()"))
                 .startsWith("FAILED The test fails after Dependent$Polluter.changes_the_unit");
-        assertThat(top.resolve("ariadne-accepted.txt")).content().doesNotContain("Victim");
+        assertThat(top.resolve("ariadne-accepted.txt")).doesNotExist();
     }
 
     @Test
@@ -58,11 +60,12 @@ class VerdictsTest {
                 .containsOnly("SUCCESSFUL");
         assertThat(summary())
                 .startsWith("Ariadne simulated 1 of 4 tests: 1 passed, and 0 failed. Passed on a plain JVM: 3.")
-                .containsSubsequence("Not simulated:", "Unsuitable.a_escapes_and_prepares", "It calls ");
+                .containsSubsequence(
+                        "Not checked:", "Unsuitable.a_escapes_and_prepares: Passed only on a plain JVM. It calls ");
     }
 
     @Test
-    void failure_that_only_a_plain_jvm_has_fails_the_build_and_the_omitted_tests_are_counted() throws IOException {
+    void failure_that_only_a_plain_jvm_has_fails_the_build_and_the_omitted_tests_are_named() throws IOException {
         Map<String, String> results = runAsGiven(List.of(Undecided.OnlySimulated.class), "sim.all=true");
 
         assertThat(results.remove("fails_on_a_plain_jvm()"))
@@ -71,7 +74,9 @@ class VerdictsTest {
                 .hasSize(3)
                 .allSatisfy((test, result) -> assertThat(result).isEqualTo("SUCCESSFUL"));
         assertThat(summary())
-                .contains("Not checked on a plain JVM: 1 test with long waits, 1 test with a real server or program.");
+                .contains(
+                        "waits_for_a_week: Not run on a plain JVM, because of long waits.",
+                        "starts_a_program_on_a_plain_jvm: Not completed on a plain JVM");
     }
 
     @Test
@@ -111,7 +116,8 @@ class VerdictsTest {
                 List.of(Undecided.Slow.class, Undecided.EndlessOnPlainJvm.class, Undecided.Unsuitable.class);
 
         assertThat(runAsGiven(classes, "sim.all=true sim.time=1s").values()).containsOnly("SUCCESSFUL");
-        assertThat(summary()).contains("Not checked on a plain JVM: 1 test beyond the limit of -Dsim.time.");
+        assertThat(summary())
+                .contains("EndlessOnPlainJvm.waits: Not run on a plain JVM, because of the limit of -Dsim.time.");
     }
 
     @Test
@@ -127,7 +133,7 @@ class VerdictsTest {
                         List.of(Undecided.FlakyAndBroken.class),
                         "sim.all=true sim.plainJvm=true sim.accept=true")))
                 .startsWith("FAILED");
-        assertThat(top.resolve("ariadne-accepted.txt")).content().doesNotContain("FlakyAndBroken");
+        assertThat(top.resolve("ariadne-accepted.txt")).doesNotExist();
     }
 
     @Test
@@ -138,8 +144,8 @@ class VerdictsTest {
 
     @Test
     void run_that_simulates_nothing_fails() {
-        assertThat(run(Undecided.Unsuitable.class, "sim.all=true").values())
-                .anySatisfy(result -> assertThat(result).startsWith("FAILED Ariadne simulated no test"));
+        assertThatThrownBy(() -> run(Undecided.Unsuitable.class, "sim.all=true"))
+                .hasMessageStartingWith("Ariadne simulated no test");
     }
 
     @Test
@@ -193,8 +199,11 @@ class VerdictsTest {
         List<Class<?>> tests = List.of(Examples.Racy.class, Undecided.Simulated.class);
         inProject(top, tests, "sim.all=true sim.seeds=30 sim.accept=true");
         Path file = top.resolve("ariadne-accepted.txt");
-        assertThat(file).content().contains("flaky existing.Examples$Racy#counts_both_threads  # Race on total");
-        Files.writeString(file, Files.readString(file) + "not-simulated existing.Undecided$Simulated#passes\n");
+        assertThat(file)
+                .content()
+                .containsPattern(
+                        "finding existing.Examples.Racy#counts_both_threads \\w{6}-\\w{4} in=\\S+  # Race on total");
+        Files.writeString(file, Files.readString(file) + "flaky existing.Undecided$Simulated#passes\n");
 
         assertThat(inProject(top, tests, "sim.all=true sim.seeds=30"))
                 .contains(entry("passes()", "SUCCESSFUL"))
@@ -202,7 +211,9 @@ class VerdictsTest {
                         "counts_both_threads()",
                         result -> assertThat(result).startsWith("ABORTED Accepted in ariadne-accepted.txt"));
         assertThat(summary())
-                .containsSubsequence("Accepted: 1.", "Stale entries", "Simulated#passes", "It is now simulated.");
+                .containsSubsequence(
+                        "Accepted findings: 1.", "that no run has needed:\n  - existing.Undecided$Simulated#passes")
+                .doesNotContain("counts_both_threads ");
     }
 
     @Test
@@ -217,12 +228,58 @@ class VerdictsTest {
                 .noneMatch(result -> result.startsWith("ABORTED"));
     }
 
-    private static Map<String, String> inProject(Path top, List<Class<?>> tests, String options) {
-        System.setProperty("sim.top", top.toString());
-        try {
-            return run(tests, options);
-        } finally {
-            System.clearProperty("sim.top");
+    @Test
+    void accepted_failure_does_not_hide_another_statement_of_its_test(@TempDir Path top) throws IOException {
+        List<Class<?>> tests = List.of(Dependent.TwoAssertions.class);
+        String options = "sim.all=true sim.seeds=30 sim.shrink=0";
+        assertThat(only(inProject(top, tests, options + " sim.accept=true"))).startsWith("ABORTED");
+        Path file = top.resolve("ariadne-accepted.txt");
+        List<String> entries = Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith("finding"))
+                .toList();
+        assertThat(entries).hasSize(2);
+
+        for (String entry : entries) {
+            Files.writeString(file, entry);
+            assertThat(only(inProject(top, tests, options))).as(entry).startsWith("FAILED");
+            assertThat(summary()).contains("Findings: 1. Accepted findings: 1.");
         }
+    }
+
+    @Test
+    void entries_of_version_0_7_0_accept_every_failure_of_their_category(@TempDir Path top) throws IOException {
+        Path file = top.resolve("ariadne-accepted.txt");
+        List<Class<?>> tests = List.of(Dependent.TwoAssertions.class, Undecided.Outgoing.class);
+        String options = "sim.all=true sim.seeds=30 sim.shrink=0";
+        System.setProperty("existing.port", "1");
+        try {
+            Files.writeString(file, """
+                    flaky existing.Dependent$TwoAssertions#fails_at_either_statement
+                    no-verdict existing.Undecided$Outgoing#*
+                    """);
+            assertThat(inProject(top, tests, options).values()).noneMatch(result -> result.startsWith("FAILED"));
+
+            Files.writeString(file, """
+                    no-verdict existing.Dependent$TwoAssertions#fails_at_either_statement
+                    flaky existing.Undecided$Outgoing#*
+                    """);
+            assertThat(inProject(top, tests, options).values()).noneMatch(result -> result.startsWith("ABORTED"));
+        } finally {
+            System.clearProperty("existing.port");
+        }
+    }
+
+    @Test
+    void entry_without_a_module_fails_until_it_is_refined(@TempDir Path top) throws IOException {
+        List<Class<?>> tests = List.of(Examples.Racy.class);
+        String options = "sim.all=true sim.seeds=30 sim.shrink=0";
+        inProject(top, tests, options + " sim.accept=true");
+        Path file = top.resolve("ariadne-accepted.txt");
+        String refined = Files.readString(file);
+        Files.writeString(file, refined.replaceFirst(" in=\\S+", ""));
+
+        assertThat(only(inProject(top, tests, options))).startsWith("FAILED");
+        assertThat(only(inProject(top, tests, options + " sim.accept=true"))).startsWith("ABORTED");
+        assertThat(file).hasContent(refined);
     }
 }

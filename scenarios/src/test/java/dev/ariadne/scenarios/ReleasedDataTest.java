@@ -162,7 +162,7 @@ class ReleasedDataTest {
 
         AcceptedFile rewritten = AcceptedFile.update(project, unchanged -> {});
 
-        assertThat(rewritten.entries()).isNotEmpty().hasSameSizeAs(entries);
+        assertThat(rewritten.findings()).isNotEmpty().hasSameSizeAs(entries);
         assertThat(Files.readAllLines(copy)).containsAll(entries);
     }
 

@@ -3,6 +3,7 @@ package school;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.suite.summary.JvmResults;
 import java.io.ByteArrayOutputStream;
@@ -55,6 +56,8 @@ class RequestsModeTest {
         System.setOut(new PrintStream(CONSOLE, true, StandardCharsets.UTF_8));
         try {
             LauncherFactory.create().execute(request.build(), results);
+        } catch (BadSettingException checkedNothing) {
+            return List.of(String.valueOf(checkedNothing.getMessage()));
         } finally {
             System.setOut(out);
         }
@@ -87,7 +90,7 @@ class RequestsModeTest {
 
     @Test
     void each_bug_is_one_finding_and_each_endpoint_is_listed() throws IOException {
-        assertThat(run(Examples.All.class)).isEmpty();
+        assertThat(run(Examples.All.class)).isNotEmpty().allMatch(report -> report.startsWith("Wrong data"));
 
         String readme = Files.readString(Path.of("../../../README.md"));
         List<String> shown = find("(?s)(Wrong data.*?)```", readme)
@@ -106,34 +109,35 @@ class RequestsModeTest {
                         "Wrong data: a race of two requests POST /seats leaves extra rows in seat.",
                         "Wrong data: a race of DELETE /courses/{id} and POST /courses/{id}/lessons leaves extra rows in lesson.",
                         "Wrong data: a failure between the commits of POST /payment leaves too few rows in receipt.");
-        assertThat(summary().replaceAll("(?s).*\nChecked\n", "").replaceAll(", \\d+ experiments?", ""))
-                .isEqualTo("""
-                          POST /courses/{id}/lessons (1 of 1 call)
-                          POST /courses/{id}/notes (1 of 1 call)
-                          POST /opening (1 of 1 call), only against its own copy
-                          POST /payment (1 of 1 call), only against its own copy
-                          POST /points/{course} (2 of 2 calls)
-                          POST /seats (2 of 2 calls)
-                        Not checked: Its test rolls back its transaction.
-                          DELETE /courses/{id}
-                        Not checked: No simulated test calls it through its application context.
-                          POST /tickets
-                          POST /votes
-                        Ariadne checked 6 of 9 write endpoints: 4 findings and 0 questions.
+        assertThat(summary().replaceAll("(?s).*\nChecked:\n", "").replaceAll(", \\d+ experiments?", ""))
+                .startsWith("""
+                          - POST /courses/{id}/lessons (1 of 1 call)
+                          - POST /courses/{id}/notes (1 of 1 call)
+                          - POST /opening (1 of 1 call)
+                          - POST /payment (1 of 1 call)
+                          - POST /points/{course} (2 of 2 calls)
+                          - POST /seats (2 of 2 calls)
+                        Not checked:
+                          - DELETE /courses/{id}: Its test rolls back its transaction.
+                          - POST /opening, POST /payment: It has raced only with its own copy.
+                          - POST /tickets, POST /votes: No simulated test calls it through its application context.
                         """);
+        assertThat(summary()).contains("Findings: 4.\nAriadne checked 6 of 9 write endpoints.");
     }
 
     @Test
-    void fixed_service_passes_a_strict_build() throws IOException {
+    void fixed_service_passes_the_build() throws IOException {
         System.setProperty("school.locks", "true");
 
-        assertThat(run(Examples.All.class, "sim.strict=true")).isEmpty();
-        assertThat(summary()).contains("Ariadne checked 6 of 9 write endpoints: 0 findings and 0 questions.");
+        assertThat(run(Examples.All.class)).isEmpty();
+        assertThat(summary())
+                .contains("Ariadne checked 6 of 9 write endpoints.")
+                .doesNotContain("Finding", "A correct service");
     }
 
     @Test
-    void finding_fails_a_strict_build_and_replays_until_it_is_fixed() throws IOException {
-        String report = run(Examples.Points.class, "sim.strict=true").get(0);
+    void finding_fails_the_build_and_replays_until_it_is_fixed() throws IOException {
+        String report = run(Examples.Points.class).get(0);
         assertThat(report).containsPattern("course.points +2 +1");
 
         assertThat(Path.of("target/sim/summary.html"))
@@ -162,12 +166,12 @@ class RequestsModeTest {
 
     @Test
     void finding_survives_a_partner_that_hangs_and_is_not_verified_without_its_table() throws IOException {
-        String report = run(Examples.Bonus.class, "sim.strict=true").get(0);
+        String report = run(Examples.Bonus.class).get(0);
         assertThat(report).startsWith("Wrong data: a race of two requests POST /bonus params [add] leaves");
         assertThat(summary())
-                .contains("Ariadne checked 1 of 12 write endpoints: 1 finding")
-                .containsPattern("POST /bonus params \\[add] .*, only against its own copy")
-                .containsPattern("No simulated test calls it.*\n  DELETE.*\n  POST /bonus params \\[reset]\n");
+                .contains("Findings: 1.\nAriadne checked 1 of 12 write endpoints.")
+                .contains("POST /bonus params [add]: It has raced only with its own copy.")
+                .containsPattern("DELETE .*, POST /bonus params \\[reset], .*: No simulated test calls it");
 
         System.setProperty("school.unstable", "true");
         assertThat(run(Examples.Bonus.class, optionsOf("Verify", report)))
@@ -177,18 +181,18 @@ class RequestsModeTest {
     }
 
     @Test
-    void accepted_finding_passes_a_strict_build(@TempDir Path top) throws IOException {
+    void accepted_finding_passes_the_build(@TempDir Path top) throws IOException {
         System.setProperty("sim.top", top.toString());
         assertThat(BuildTool.top()).isEqualTo(top);
 
         assertThat(run(Examples.Points.class, "sim.accept=true")).isEmpty();
 
-        assertThat(console()).contains("accepted in ariadne-accepted.txt").doesNotContain("Added 0");
+        assertThat(console()).contains("Added 1 finding to ariadne-accepted.txt.");
         assertThat(top.resolve("ariadne-accepted.txt"))
                 .content()
                 .containsPattern("(?m)^finding requests \\w{6}-\\w{4} ");
-        assertThat(run(Examples.Points.class, "sim.strict=true")).isEmpty();
-        assertThat(summary()).contains("accepted in ariadne-accepted.txt", "0 findings");
+        assertThat(run(Examples.Points.class)).isEmpty();
+        assertThat(summary()).contains("Accepted findings: 1.").doesNotContain("Findings:");
     }
 
     @Test
@@ -196,9 +200,10 @@ class RequestsModeTest {
         assertThat(run(Examples.InMemory.class)).singleElement().asString().contains("checked no write endpoint");
 
         assertThat(summary())
-                .containsPattern("Not checked: Equal replays leave different rows in course.\n  POST /expansion")
-                .containsPattern("Not checked: Its replay returns 409.*\n  POST /tickets")
-                .containsPattern("Not checked: After several replays, it returns 409.*\n  POST /votes");
+                .contains(
+                        "POST /expansion: Equal replays leave different rows in course.",
+                        "POST /tickets: Its replay returns 409",
+                        "POST /votes: After several replays, it returns 409");
     }
 
     @Test
@@ -208,14 +213,14 @@ class RequestsModeTest {
         assertThat(run(School.class)).isEmpty();
 
         assertThat(JvmResults.allIn(results))
-                .flatMap(JvmResults::requests)
                 .singleElement()
-                .matches(requests -> !requests.hasChecked());
+                .matches(jvm -> jvm.search() == JvmResults.Search.REQUESTS
+                        && jvm.endpoints().isEmpty());
     }
 
     @Test
     void build_without_an_ordinary_test_and_without_the_plugin_fails() {
-        assertThat(run(School.class)).singleElement().asString().contains("checked no write endpoint");
+        assertThat(run(School.class)).singleElement().asString().contains("found no write endpoint");
     }
 
     @Test
@@ -225,28 +230,31 @@ class RequestsModeTest {
                 .asString()
                 .contains("checked no write endpoint");
 
-        assertThat(summary()).containsPattern("Not checked: The time ran out.*\n  POST /reports\n");
+        assertThat(summary()).contains("POST /reports: The time ran out");
     }
 
     @Test
     void shard_checks_only_its_part_of_the_endpoints() throws IOException {
-        assertThat(run(Examples.All.class, "sim.shard=6/6")).isEmpty();
+        assertThat(run(Examples.All.class, "sim.shard=6/6"))
+                .singleElement()
+                .asString()
+                .contains("POST /seats");
 
         assertThat(summary())
-                .contains("Checked\n  POST /seats (2 of 2 calls", "Ariadne checked 1 of 9")
-                .containsPattern("It belongs to another shard.(\n  POST .*){5}\nNot");
+                .contains("Checked:\n  - POST /seats (2 of 2 calls", "Ariadne checked 1 of 9")
+                .containsPattern("- (POST \\S+, ){4}POST \\S+: It belongs to another shard");
     }
 
     @Test
     void replay_has_the_jaas_subject_of_the_test() throws IOException {
         assertThat(run(Examples.WithSubject.class)).isEmpty();
 
-        assertThat(summary()).contains("Checked\n  POST /signatures");
+        assertThat(summary()).contains("Checked:\n  - POST /signatures");
     }
 
     @Test
     void toggle_is_not_checked_and_a_finding_omits_the_rows_of_an_unrelated_job() throws IOException {
-        assertThat(run(Examples.Misleading.class)).isEmpty();
+        assertThat(run(Examples.Misleading.class)).hasSize(1);
 
         assertThat(summary().lines().filter(line -> line.matches("Wrong data.*")))
                 .containsExactly("Wrong data: a race of two requests POST /loans leaves wrong values in course.");
@@ -256,7 +264,10 @@ class RequestsModeTest {
 
     @Test
     void other_order_of_new_keys_and_a_history_in_memory_are_not_compared() throws IOException {
-        assertThat(run(Examples.Varying.class)).isEmpty();
+        assertThat(run(Examples.Varying.class))
+                .singleElement()
+                .asString()
+                .startsWith("Wrong data: a failure between the commits of POST /catalogue");
 
         assertThat(summary().lines().filter(line -> line.matches("Wrong data: a race.*")))
                 .isEmpty();
@@ -266,20 +277,20 @@ class RequestsModeTest {
 
     @Test
     void rejection_in_a_body_and_gap_in_a_log_are_not_checked_but_a_duplicate_in_a_key_is_wrong() throws IOException {
-        assertThat(run(Examples.Excusable.class)).isEmpty();
+        assertThat(run(Examples.Excusable.class)).hasSize(1);
 
         assertThat(summary().lines().filter(line -> line.matches("Wrong data.*")))
                 .containsExactly("Wrong data: a race of two requests POST /users leaves wrong values in user_role.");
         assertThat(summary())
                 .containsSubsequence(
-                        "Not checked: A correct service can have these differences too.",
+                        "Not checked:",
                         "wrong values in course after a race of two requests POST /form, because the response",
                         "too few rows in audit_log after a failure between the commits of POST /waiver, because");
     }
 
     @Test
     void finding_at_an_earlier_statement_does_not_hide_another_one() {
-        String report = run(Examples.Enrolment.class, "sim.strict=true").get(0);
+        String report = run(Examples.Enrolment.class).get(0);
         System.setProperty("school.changed", "true");
 
         assertThat(run(Examples.Enrolment.class, optionsOf("Verify", report)))
@@ -291,12 +302,11 @@ class RequestsModeTest {
     @Test
     void verification_names_the_accepted_finding_that_remains(@TempDir Path top) {
         System.setProperty("sim.top", top.toString());
-        String remaining = find(
-                "Finding ([\\w-]+),",
-                run(Examples.Enrolment.class, "sim.strict=true").get(0));
+        String remaining =
+                find("Finding ([\\w-]+),", run(Examples.Enrolment.class).get(0));
         run(Examples.Enrolment.class, "sim.accept=true");
         System.setProperty("school.changed", "true");
-        String report = run(Examples.Enrolment.class, "sim.strict=true").get(0);
+        String report = run(Examples.Enrolment.class).get(0);
         System.clearProperty("school.changed");
 
         assertThat(run(Examples.Enrolment.class, optionsOf("Verify", report))).isEmpty();
@@ -305,7 +315,7 @@ class RequestsModeTest {
 
     @Test
     void report_says_that_a_request_which_hides_its_failure_is_not_retried() {
-        assertThat(run(Examples.Renewal.class, "sim.strict=true"))
+        assertThat(run(Examples.Renewal.class))
                 .singleElement()
                 .asString()
                 .contains("A: POST /renewal returns 200", "no retry, because A has succeeded")
@@ -318,7 +328,7 @@ class RequestsModeTest {
         assertThat(summary()).contains("found no write endpoint", "select them with");
 
         run(Examples.WithoutDatabase.class);
-        assertThat(summary()).contains("found no write endpoint. Make the tests above pass on a machine");
+        assertThat(summary()).contains("found no write endpoint", "Make the tests pass on a machine");
     }
 
     @ParameterizedTest
@@ -329,7 +339,7 @@ class RequestsModeTest {
     })
     void change_that_only_hides_a_bug_is_not_verified(String example, String reason) throws ClassNotFoundException {
         Class<?> tests = Class.forName("school.Examples$" + example);
-        String report = run(tests, "sim.strict=true").get(0);
+        String report = run(tests).get(0);
         System.setProperty("school.changed", "true");
 
         assertThat(run(tests, optionsOf("Verify", report)))
@@ -340,7 +350,7 @@ class RequestsModeTest {
 
     @Test
     void sequence_is_verified_as_the_fix_of_a_duplicate_number() {
-        String report = run(Examples.Receipts.class, "sim.strict=true").get(0);
+        String report = run(Examples.Receipts.class).get(0);
         assertThat(report).containsPattern("receipt.cents +2 +1");
         System.setProperty("school.changed", "true");
 
@@ -372,7 +382,7 @@ class RequestsModeTest {
         } finally {
             server.stop();
         }
-        assertThat(summary()).containsPattern("Tests that are not checked.*\n  school.Examples.Points#adds");
+        assertThat(summary()).contains("No verdict: Examples$Points.adds");
     }
 
     @Test
@@ -386,7 +396,7 @@ class RequestsModeTest {
 
         assertThat(summary())
                 .contains("Passed on a plain JVM: 1", "Ariadne checked 0 of 9")
-                .containsPattern("Tests that are not checked.*\n  school.Examples.Points#adds");
+                .contains("Examples$Points.adds: Passed only on a plain JVM.");
     }
 
     @Test
@@ -396,9 +406,9 @@ class RequestsModeTest {
         byte[] before = Files.readAllBytes(folder.resolve("school.mv.db"));
         System.setProperty("school.url", url + ";DB_CLOSE_DELAY=-1");
 
-        assertThat(run(Examples.Points.class)).isEmpty();
+        assertThat(run(Examples.Points.class)).singleElement().asString().startsWith("Wrong data");
 
-        assertThat(summary()).contains("Ariadne checked 1 of 9 write endpoints: 1 finding");
+        assertThat(summary()).contains("Ariadne checked 1 of 9 write endpoints.");
         assertThat(folder.resolve("school.mv.db")).hasBinaryContent(before);
     }
 

@@ -156,7 +156,7 @@ class DocumentedBlocksTest {
                     operations.md | curl --cacert | KvNodeMembersTest
                     servers.md | @SimTest | .ci/checks/servers
                     servers.md | Postgres db = Postgres.withStandby | example
-                    containers.md | Containers that differ | by hand
+                    containers.md | Not checked: | by hand
                     containers.md |  | .ci/checks/existing-tests
                     spring-boot.md | mvn test | .ci/checks/examples
                     spring-boot.md | @SimTest | TemplateTest

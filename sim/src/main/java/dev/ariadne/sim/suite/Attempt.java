@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.engine.run.FailureKind;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
@@ -50,6 +51,14 @@ record Attempt(
 
     boolean failsLike(Attempt other) {
         return failure != null && FailureKind.of(failure).equals(FailureKind.of(other.cause()));
+    }
+
+    /**
+     * Returns the ID of a finding that this failure shows. Only the failed statement enters it, because the values in the message of a flaky test
+     * differ between runs.
+     */
+    FindingId findingId(String subject) {
+        return FindingId.of(subject, FindingId.of(cause()).place());
     }
 
     String headline() {

@@ -50,13 +50,9 @@ final class BuildFolder {
     }
 
     /** Runs an action while no other JVM of the build does. */
-    static void exclusively(Optional<Path> folder, Runnable action) {
-        if (folder.isEmpty()) {
-            action.run();
-            return;
-        }
+    static void exclusively(Path folder, Runnable action) {
         try (FileChannel file =
-                FileChannel.open(folder.get().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             var unused = file.lock(); // closing the file releases the lock
             action.run();
         } catch (IOException e) {

@@ -48,9 +48,6 @@ final class Discovery {
     /** Whether the project chooses the order of all Jupiter methods. Surefire's own choice and a random order do not count. */
     private final boolean hasMethodOrder;
 
-    /** Whether the request includes a test with {@code @SimTest} or {@code @OnMachine}, which stays with its own engine. */
-    boolean hasAnnotatedTests;
-
     /** The tests that were discovered so far. A test keeps its number and its position if it is discovered again. */
     static final class Catalog {
         private final Map<String, SelectedTest> byId = new HashMap<>();
@@ -133,7 +130,7 @@ final class Discovery {
         TestSource source = original.getSource().orElse(null);
         Class<?> type = source instanceof ClassSource ofClass ? ofClass.getJavaClass() : outerClass;
         if (isSimulatedAlready(original.getUniqueIdObject(), source)) {
-            hasAnnotatedTests = true;
+
             return;
         }
         List<TestIdentifier> children = templates.childrenOf(original, plan);

@@ -1,10 +1,13 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The results of one test in all runs of a search. */
@@ -19,6 +22,7 @@ final class Evidence {
     }
 
     final SelectedTest test;
+    final TestOutcome outcome = new TestOutcome();
     private final Map<Setup, Tally> tallies = new LinkedHashMap<>();
 
     /** The first attempt in which the test passed or was skipped. */
@@ -28,6 +32,9 @@ final class Evidence {
     /** The first attempt in which the test failed. */
     @Nullable
     Attempt failed;
+
+    /** The first attempt of each finding, beginning with {@link #failed}. */
+    final Map<FindingId, Attempt> failuresById = new LinkedHashMap<>();
 
     /** The failures of a search after {@link #failed}, which may have other causes. */
     final List<Attempt> laterFailures = new ArrayList<>();
@@ -67,9 +74,18 @@ final class Evidence {
         } else {
             failedFirst |= runs == 1;
             failed = failed == null ? attempt : failed;
+            failuresById.putIfAbsent(attempt.findingId(AcceptedFile.FLAKY), attempt);
             failures++;
             tally.failures += attempt.failsLike(failed) ? 1 : 0;
         }
+    }
+
+    /** Returns the evidence on one failure of a test that has also passed, without its other failures. */
+    Evidence on(Attempt failure) {
+        Evidence own = new Evidence(test);
+        own.add(Objects.requireNonNull(passed));
+        own.add(failure);
+        return own;
     }
 
     Tally tallyOf(Setup setup) {

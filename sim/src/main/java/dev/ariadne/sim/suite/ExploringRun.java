@@ -19,7 +19,9 @@ import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.requests.SavedAnomaly;
 import dev.ariadne.sim.suite.requests.Selection;
-import dev.ariadne.sim.suite.summary.RequestResults;
+import dev.ariadne.sim.suite.summary.FindingKind;
+import dev.ariadne.sim.suite.summary.SuiteFinding;
+import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,20 +46,21 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
             return folder.pathOf(file);
         }
 
-        RequestResults.Finding describe(String planFile, List<String> remarks) {
+        SuiteFinding describe(String planFile, List<String> remarks) {
             AnomalyReport report = new AnomalyReport(anomaly, new ProjectCode(test().type()), remarks);
             ReplayLine line = run.simulation.runner.replay;
-            return new RequestResults.Finding(
-                    anomaly.id().toString(),
-                    /* isQuestion= */ false,
-                    anomaly.headline(),
-                    anomaly.subject().endpoints(),
+            return new SuiteFinding(
+                    FindingKind.WRONG_DATA,
+                    anomaly.id(),
                     test().key(),
+                    anomaly.description(),
                     report.lines(),
                     report.html(),
-                    hash,
-                    line.with(SimOption.PLAN, planFile).text(),
-                    line.with(SimOption.VERIFY, planFile).text());
+                    new Reproduction(
+                            line.with(SimOption.PLAN, planFile).text(),
+                            line.with(SimOption.VERIFY, planFile).text(),
+                            hash,
+                            ""));
         }
 
         private Plan plan() {

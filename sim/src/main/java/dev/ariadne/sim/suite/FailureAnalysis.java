@@ -16,9 +16,9 @@ import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.FindingKind;
+import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import dev.ariadne.sim.text.Quantities;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out by experiment why a test that has passed on a machine has also failed: because of the seed, the conditions or the earlier tests. */
 final class FailureAnalysis {
@@ -33,10 +34,11 @@ final class FailureAnalysis {
     private static final int SEEDS_FOR_RARE_RACE = 200;
 
     /**
+     * @param failure null if the failure is not a finding in this mode
      * @param order the tests with which the failure occurs on every seed in the order of the build, or an empty list. A plain JVM can confirm such a
      *     failure.
      */
-    record Result(Verdict verdict, List<SelectedTest> order) {}
+    record Result(@Nullable TestFailure failure, List<SelectedTest> order) {}
 
     private final Evidence evidence;
     private final Attempt first;
@@ -81,13 +83,13 @@ final class FailureAnalysis {
             if (sample.dependsOnSeed() && needsChangeOfDate(context)) {
                 String cause = "The test fails " + context.conditions.describeAgainst(settings.conditions)
                         + ", so that the date or the hour changes between two of its readings of the clock.";
-                return Optional.of(new Result(diagnosed(Outcome.CONDITIONS, context, cause), List.of()));
+                return Optional.of(new Result(diagnosed(FindingKind.CONDITIONS, context, cause), List.of()));
             } else if (sample.dependsOnSeed()) {
                 return ofSeed(isolated(sample));
             } else if (sample.alwaysFails()) {
-                Optional<Verdict> ofConditions = ofConditions(context, settings.conditions);
+                Optional<TestFailure> ofConditions = ofConditions(context, settings.conditions);
                 if (ofConditions.isPresent()) {
-                    return ofConditions.map(verdict -> new Result(verdict, List.of()));
+                    return ofConditions.map(failure -> new Result(failure, List.of()));
                 } else if (!alone.alwaysFails()) {
                     return Optional.of(ofPollution(context));
                 }
@@ -146,12 +148,12 @@ final class FailureAnalysis {
         return known;
     }
 
-    /** Returns the verdict on a flaky test whose failure needs no explanation, or is too slow for one. */
-    Verdict withoutExperiments() {
+    /** Reports a failure that needs no explanation, or is too slow for one. */
+    TestFailure withoutExperiments() {
         return withoutExperiments(first.setup());
     }
 
-    private Verdict withoutExperiments(Setup setup) {
+    private TestFailure withoutExperiments(Setup setup) {
         String replay = new SimulatedTests(setup, test, settings).command(SimOption.SEED, first.seed());
         SimFailure report = new SimFailure(
                 new FailureReport(first.cause()).with("Replay", replay).lines(),
@@ -159,12 +161,12 @@ final class FailureAnalysis {
         String advice = first.type() == FailureType.HANG
                 ? " If the test only needs more time, raise " + SimOption.HANG_SECONDS + "."
                 : "";
-        return new Verdict(
-                first.doesNotEnd() ? Outcome.HANG : Outcome.SEED,
-                true,
+        return TestFailure.ofFlakyTest(
+                first.doesNotEnd() ? FindingKind.HANG : FindingKind.SEED,
                 first.headline() + "." + advice,
-                first.execution(),
-                new Verdict.Failure(report, first.message(), replay, null));
+                first,
+                Reproduction.of(replay),
+                report);
     }
 
     private Optional<Result> ofSeed(FailureExperiments.Sample sample) {
@@ -195,9 +197,9 @@ final class FailureAnalysis {
         long delay = isRace ? NeededDelay.millis(simulation.runner, diagnosis.failed()) : 0;
         Optional<String> race = diagnosis.race().map(Cause::summary);
         String reason = failed.headline();
-        Outcome outcome = isRace ? Outcome.RACE : Outcome.SEED;
+        FindingKind kind = isRace ? FindingKind.RACE : FindingKind.SEED;
         if (delay > Intensity.USUAL.holdMillis()) {
-            outcome = Outcome.DELAY;
+            kind = FindingKind.DELAY;
             reason = "Fails if delayed by " + delay + " ms: " + reason;
             report = report.withLine(
                     race.isPresent() ? 1 : 0, "The test fails if a thread is delayed by " + delay + " ms.");
@@ -221,7 +223,7 @@ final class FailureAnalysis {
             reason = cause + " " + reason;
             report = report.withLine(0, cause);
         }
-        return Optional.of(new Result(verdict(outcome, reason, failed, simulation, diagnosis, report), List.of()));
+        return Optional.of(new Result(failure(kind, reason, failed, simulation, diagnosis, report), List.of()));
     }
 
     /**
@@ -232,10 +234,10 @@ final class FailureAnalysis {
         return new FailureExperiments(passed, settings).passes(passed.setup());
     }
 
-    /** Returns a verdict if the test passes with the reference conditions. */
-    Optional<Verdict> ofConditions(Setup failing, Conditions reference) {
+    /** Reports the failure if the test passes with the reference conditions. */
+    Optional<TestFailure> ofConditions(Setup failing, Conditions reference) {
         return Optional.ofNullable(reruns.neededConditions(failing, reference))
-                .map(needed -> diagnosed(Outcome.CONDITIONS, failing.with(needed), describe(needed, reference)));
+                .map(needed -> diagnosed(FindingKind.CONDITIONS, failing.with(needed), describe(needed, reference)));
     }
 
     static String describe(Conditions needed, Conditions reference) {
@@ -249,7 +251,7 @@ final class FailureAnalysis {
             order.tests.stream().filter(other -> !other.equals(test)).forEach(polluters::add);
         }
         return new Result(
-                diagnosed(Outcome.ORDER, order, describePollution(order, test)),
+                diagnosed(FindingKind.ORDER, order, describePollution(order, test)),
                 evidence.failedFirst ? order.tests : List.of());
     }
 
@@ -267,12 +269,11 @@ final class FailureAnalysis {
                     : Optional.of(new Result(withoutExperiments(), List.of()))
                             .filter(any -> reruns.fails(first.setup()) && passesAgain(passed));
         } else if (!settings.isSearch()) {
-            return Optional.of(
-                    new Result(Verdict.ofPassed(passed.execution()), List.of())); // only a search varies the order
+            return Optional.of(new Result(null, List.of())); // only a search varies the order
         }
         String cause = "The test fails alone, and passes after "
                 + others(reruns.shrink(passed.setup(), reruns::passes), test) + ".";
-        return Optional.of(new Result(diagnosed(Outcome.ORDER, alone, cause), List.of()));
+        return Optional.of(new Result(diagnosed(FindingKind.ORDER, alone, cause), List.of()));
     }
 
     private static String others(Setup order, SelectedTest test) {
@@ -286,7 +287,7 @@ final class FailureAnalysis {
     }
 
     /** Reports a failure that occurs on every seed, and whose cause is known. */
-    private Verdict diagnosed(Outcome outcome, Setup setup, String cause) {
+    private TestFailure diagnosed(FindingKind kind, Setup setup, String cause) {
         SimulatedTests simulation = new SimulatedTests(setup, test, settings);
         RunResult run = simulation.runner.run(first.seed(), null);
         if (run.failure() == null) {
@@ -294,11 +295,11 @@ final class FailureAnalysis {
         }
         Diagnosis diagnosis = new Diagnoser(simulation.runner, 0, settings.options).ofBatch(run);
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner).withLine(0, cause);
-        return verdict(outcome, cause + " " + first.headline() + ".", first, simulation, diagnosis, report);
+        return failure(kind, cause + " " + first.headline() + ".", first, simulation, diagnosis, report);
     }
 
-    static Verdict verdict(
-            Outcome outcome,
+    static TestFailure failure(
+            FindingKind kind,
             String reason,
             Attempt failed,
             SimulatedTests simulation,
@@ -307,9 +308,9 @@ final class FailureAnalysis {
         String replay = Optional.ofNullable(diagnosis.replay())
                 .map(ReplayLine::text)
                 .orElseGet(() -> simulation.command(SimOption.SEED, failed.seed()));
-        Path page =
-                diagnosis.shown() == null ? null : simulation.folder.folder().resolve(diagnosis.stem() + ".html");
-        return new Verdict(
-                outcome, true, reason, failed.execution(), new Verdict.Failure(report, failed.message(), replay, page));
+        String page = diagnosis.shown() == null
+                ? ""
+                : simulation.folder.folder().resolve(diagnosis.stem() + ".html").toString();
+        return TestFailure.ofFlakyTest(kind, reason, failed, new Reproduction(replay, "", "", page), report);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.RunSpec;
@@ -8,19 +9,18 @@ import dev.ariadne.sim.suite.FaultedTest.Result;
 import dev.ariadne.sim.suite.advice.Oracles;
 import dev.ariadne.sim.suite.advice.Oracles.Alarm;
 import dev.ariadne.sim.suite.advice.ProjectCode;
-import dev.ariadne.sim.suite.summary.Advice;
-import dev.ariadne.sim.suite.summary.Advice.Finding;
-import dev.ariadne.sim.suite.summary.Advice.State;
+import dev.ariadne.sim.suite.summary.FindingKind;
+import dev.ariadne.sim.suite.summary.SuiteFinding;
+import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Spends a CPU budget on a {@link Sweep} of each test, and collects the findings. Many tests reach the same lines of the main code, so the tests
+ * Spends a CPU budget on a {@link Sweep} of each test, and adds the findings to their outcomes. Many tests reach the same lines of the main code, so the tests
  * take turns in several rounds. A small budget then reaches each line before it repeats one.
  */
 final class FaultSweep {
@@ -34,6 +34,15 @@ final class FaultSweep {
     /** A fault at a step or at calling lines. */
     private record Goal(Object place, String fault) {}
 
+    /** How far the sweep of a test has come. */
+    private enum State {
+        NOT_REACHED,
+        HAS_STEPS,
+        NO_STEPS,
+        FAILS_ALONE,
+        TIMED_OUT
+    }
+
     /** The progress of one test. */
     private static final class Target {
         final SelectedTest test;
@@ -44,10 +53,8 @@ final class FaultSweep {
 
         final Set<Goal> selected = new HashSet<>();
         final Set<Goal> selectedLines = new HashSet<>();
-        final List<String> tried = new ArrayList<>();
-
-        /** The number of faults that turned out not to suit their steps, such as the lost response of a message that has none. */
-        int withoutEffect;
+        /** The number of faults whose runs have ended. Some have no effect, such as the lost response of a message that has none. */
+        int completed;
 
         Target(SelectedTest test) {
             this.test = test;
@@ -59,7 +66,8 @@ final class FaultSweep {
     private final List<Target> targets;
     private final CpuBudget budget;
     private final Set<Goal> selectedLines = new HashSet<>();
-    private final Map<String, Finding> findings = new LinkedHashMap<>();
+    private final Set<String> reportedGroups = new HashSet<>();
+    private final List<String> tried = new ArrayList<>();
 
     /** @param tests the tests that pass without faults. Shards divide them. */
     FaultSweep(Examination examination, List<SelectedTest> tests) {
@@ -73,7 +81,8 @@ final class FaultSweep {
                 .toList();
     }
 
-    Advice run() {
+    /** Returns the name of each fault that has had an effect. */
+    List<String> run() {
         for (Round round : Round.values()) {
             for (Target target : targets) {
                 boolean hasWork = target.state == State.NOT_REACHED || !target.selected.containsAll(target.known);
@@ -82,16 +91,24 @@ final class FaultSweep {
                 }
             }
         }
-        return new Advice(
-                targets.stream()
-                        .map(each -> new Advice.Coverage(
-                                each.test.key(),
-                                each.test.name(),
-                                each.state,
-                                each.known.size() - each.withoutEffect,
-                                List.copyOf(each.tried)))
-                        .toList(),
-                List.copyOf(findings.values()));
+        for (Target target : targets) {
+            gapOf(target).ifPresent(examination.of(target.test).outcome.notChecked::add);
+        }
+        return tried;
+    }
+
+    private static Optional<String> gapOf(Target target) {
+        return switch (target.state) {
+            case NO_STEPS ->
+                Optional.of("No fault was injected, because the main code sends no request and accesses no file.");
+            case FAILS_ALONE ->
+                Optional.of("No fault was injected, because the test fails or times out when it runs alone.");
+            case TIMED_OUT ->
+                Optional.of("Not all faults were injected, because a run with a fault has exceeded its real time.");
+            case NOT_REACHED, HAS_STEPS ->
+                Optional.of("Not all faults were injected, because the time ran out. Raise -Dsim.cpu.")
+                        .filter(any -> target.state == State.NOT_REACHED || target.completed < target.known.size());
+        };
     }
 
     private void sweep(Target target, Round round) {
@@ -111,16 +128,16 @@ final class FaultSweep {
             RunSpec spec = sweep.next(seed).orElseThrow();
             Result result = test.run(spec).orElse(null);
             if (result == null) {
+                target.state = State.TIMED_OUT;
                 target.selected.addAll(target.known); // each further run could take the whole time limit again
                 return;
             }
             sweep.ended(spec, result.survey());
+            target.completed++;
             if (result.observed().hasMetFault()) {
                 String fault = nameOf(spec);
-                target.tried.add(fault);
+                tried.add(fault);
                 result.alarms(oracles).forEach(alarm -> add(alarm, target, fault, test, result, oracles));
-            } else {
-                target.withoutEffect++;
             }
         }
     }
@@ -152,7 +169,7 @@ final class FaultSweep {
     }
 
     private void add(Alarm alarm, Target target, String fault, FaultedTest test, Result result, Oracles oracles) {
-        if (findings.computeIfPresent(alarm.group(), (group, earlier) -> earlier.plus(1)) != null) {
+        if (reportedGroups.contains(alarm.group())) {
             return;
         }
         boolean replays = test.run(RunSpec.replaying(result.run().plan())).stream()
@@ -161,21 +178,24 @@ final class FaultSweep {
         if (replays) {
             List<String> lines =
                     Step.callingLines(test.code.mainFrames(result.observed().faultStack()));
-            findings.put(
-                    alarm.group(),
-                    new Finding(
-                            alarm.group(),
-                            alarm.cause(),
-                            target.test.name(),
-                            fault + " at " + String.join(" < ", lines),
-                            Attempt.oneLine(alarm.message()),
-                            test.replayCommand(result),
-                            1));
+            reportedGroups.add(alarm.group());
+            SuiteFinding finding = new SuiteFinding(
+                    FindingKind.FAULT,
+                    FindingId.of(alarm.group(), ""),
+                    target.test.key(),
+                    alarm.cause(),
+                    List.of(
+                            "After a " + fault + " at " + String.join(" < ", lines) + ":",
+                            Attempt.oneLine(alarm.message())),
+                    "",
+                    Reproduction.of(test.replayCommand(result)));
+            examination.of(target.test).outcome.failures.add(new TestFailure(finding));
         }
     }
 
     private boolean isSpent() {
-        long tried = targets.stream().mapToLong(each -> each.tried.size()).sum();
-        return budget.isSpent(Quantities.count(tried, "fault") + ", " + Quantities.count(findings.size(), "finding"));
+
+        return budget.isSpent(
+                Quantities.count(tried.size(), "fault") + ", " + Quantities.count(reportedGroups.size(), "finding"));
     }
 }

@@ -13,6 +13,7 @@ import dev.ariadne.sim.suite.advice.Oracles.Alarm;
 import dev.ariadne.sim.suite.advice.ProjectCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one existing test with injected faults, one run at a time. */
@@ -58,22 +59,17 @@ final class FaultedTest {
         return simulation.runner.command(result.run, null);
     }
 
-    /** Prints what the oracles say about a plan. An ordinary replay would not show an alarm that leaves the test green. */
-    void printAlarms(Plan plan) {
+    /** Returns the lines that say why the replay of a plan fails, or none if its fault leads to no finding. */
+    List<String> check(Plan plan) {
         Optional<Oracles> oracles =
                 run(RunSpec.replaying(plan.withFaults(List.of()))).map(calm -> new Oracles(code, calm.observed));
         Result result = run(RunSpec.replaying(plan)).orElse(null);
-        if (oracles.isEmpty() || result == null) {
-            return;
+        if (oracles.isEmpty() || result == null || !result.observed.hasMetFault()) {
+            return List.of(
+                    "The plan's fault has had no effect. If the code has changed, run -Dsim.all=faults again without the plan.");
         }
-        List<Alarm> alarms = result.alarms(oracles.get());
-        alarms.forEach(alarm ->
-                Progress.print(test.name() + ": " + alarm.cause() + "\n  " + Attempt.oneLine(alarm.message())));
-        if (!result.observed.hasMetFault()) {
-            Progress.print(test.name() + ": The plan's fault has had no effect. If the code has changed,"
-                    + " run -Dsim.all=faults again without the plan.");
-        } else if (alarms.isEmpty()) {
-            Progress.print(test.name() + ": The plan's fault leads to no finding.");
-        }
+        return result.alarms(oracles.get()).stream()
+                .flatMap(alarm -> Stream.of(alarm.cause(), "  " + Attempt.oneLine(alarm.message())))
+                .toList();
     }
 }

@@ -3,8 +3,7 @@ package dev.ariadne.sim.suite;
 import com.google.common.collect.Comparators;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.suite.summary.Outcome;
-import dev.ariadne.sim.suite.summary.TestResult;
+import dev.ariadne.sim.suite.summary.FindingKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -22,29 +21,23 @@ final class OtherCauses {
 
     private OtherCauses() {}
 
-    /** @param first the verdict on the test's first failure */
-    static List<TestResult.Cause> of(
-            Evidence evidence, Verdict first, SuiteSettings settings, Set<SelectedTest> polluters) {
+    /** @param first the test's first failure */
+    static List<TestFailure> of(
+            Evidence evidence, TestFailure first, SuiteSettings settings, Set<SelectedTest> polluters) {
         if (evidence.laterFailures.isEmpty()) {
             return List.of();
         }
         Attempt failed = Objects.requireNonNull(evidence.failed);
         Set<Signature> signatures = new HashSet<>(Set.of(signatureOf(failed, evidence, settings)));
         Set<Object> known = new HashSet<>(Set.of(causeOf(first, failed)));
-        List<TestResult.Cause> causes = new ArrayList<>();
+        List<TestFailure> causes = new ArrayList<>();
         for (Attempt later : evidence.laterFailures) {
             if (signatures.size() <= EXPLAINED_MAX && signatures.add(signatureOf(later, evidence, settings))) {
-                Evidence own = new Evidence(evidence.test);
-                own.add(Objects.requireNonNull(evidence.passed));
-                own.add(later);
-                Verdict verdict = new FailureAnalysis(own, settings, polluters)
+                new FailureAnalysis(evidence.on(later), settings, polluters)
                         .run()
-                        .map(FailureAnalysis.Result::verdict)
-                        .orElse(null);
-                if (verdict != null && verdict.failure() != null && known.add(causeOf(verdict, later))) {
-                    causes.add(new TestResult.Cause(
-                            verdict.reason(), verdict.failure().replay()));
-                }
+                        .map(FailureAnalysis.Result::failure)
+                        .filter(failure -> known.add(causeOf(failure, later)))
+                        .ifPresent(causes::add);
             }
         }
         return causes;
@@ -64,9 +57,10 @@ final class OtherCauses {
     }
 
     /** The explanations of one race differ between seeds, so a failure that depends on the seed is identified by its kind. */
-    private static Object causeOf(Verdict verdict, Attempt attempt) {
-        return verdict.outcome() == Outcome.CONDITIONS || verdict.outcome() == Outcome.ORDER
-                ? verdict.reason()
+    private static Object causeOf(TestFailure failure, Attempt attempt) {
+        FindingKind kind = failure.finding().kind();
+        return kind == FindingKind.CONDITIONS || kind == FindingKind.ORDER
+                ? failure.finding().comment()
                 : FailureKind.of(attempt.cause());
     }
 }

@@ -3,7 +3,6 @@ package dev.ariadne.sim.suite;
 import com.google.common.collect.Comparators;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.junit.launch.SelectedTest;
-import dev.ariadne.sim.suite.summary.PlainRun;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,7 +80,7 @@ final class PlainSelection {
     PlainRun of(SelectedTest test, PlainJvm.@Nullable Result result) {
         PlainRun choice = Objects.requireNonNull(choices.get(test));
         if (test.isAlwaysDisabled()) {
-            return PlainRun.NOT_NEEDED;
+            return PlainRun.DONE;
         } else if (result == null) {
             return choice == PlainRun.DONE ? PlainRun.DEADLINE : choice;
         }

@@ -10,7 +10,6 @@ import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the phase and the current test at regular intervals, so that a slow test never leaves the build silent. */
@@ -41,7 +40,7 @@ final class Progress {
     }
 
     /** Performs work, and prints its progress meanwhile. */
-    <T> T showDuring(Supplier<T> work) {
+    void showDuring(Runnable work) {
         long start = System.nanoTime();
         Timer timer = new Timer("Ariadne progress", true);
         TimerTask report = new TimerTask() {
@@ -55,7 +54,7 @@ final class Progress {
         };
         timer.schedule(report, INTERVAL.toMillis(), INTERVAL.toMillis());
         try {
-            return work.get();
+            work.run();
         } finally {
             timer.cancel();
         }

@@ -1,19 +1,24 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.FindingKind;
+import dev.ariadne.sim.suite.summary.SuiteFinding;
+import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
+import dev.ariadne.sim.suite.summary.TestResult.Status;
 import dev.ariadne.sim.text.Abbreviation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the verdicts on tests that have not passed anywhere, each with the smallest replay that there is time to find. */
+/** Reports the failures of tests that have not passed anywhere, each with the smallest replay that there is time to find. */
 final class RedVerdicts {
     /** The time for making the replays of all these failures smaller. A broken product can fail hundreds of tests. */
     private static final Duration ISOLATION_TIME = Duration.ofSeconds(60);
@@ -29,7 +34,7 @@ final class RedVerdicts {
         return new SimulatedTests(setup, attempt.test(), settings).command(SimOption.SEED, attempt.seed());
     }
 
-    Verdict withoutVerdict(Evidence evidence, String reason) {
+    void withoutVerdict(Evidence evidence, String reason) {
         Attempt failed = evidence.failed;
         String replay = failed == null ? "" : replayOf(failed, isolate(failed).setup());
         String advice = "Fix the test, or accept it with " + SimOption.ACCEPT + ".";
@@ -39,16 +44,21 @@ final class RedVerdicts {
                 failed == null ? "" : failed.cause().violation().detail(),
                 replay,
                 where);
-        return new Verdict(
-                Outcome.NO_VERDICT,
-                false,
-                reason,
-                null,
-                new Verdict.Failure(report, failed == null ? "" : failed.message(), replay, null));
+        // A test that fails at another statement may show a regression, so it gets another ID.
+        FindingId id =
+                failed == null ? FindingId.of(AcceptedFile.NO_VERDICT, "") : failed.findingId(AcceptedFile.NO_VERDICT);
+        SuiteFinding finding = TestFailure.findingOf(
+                FindingKind.NO_VERDICT,
+                id,
+                evidence.test,
+                List.of(reason, failed == null ? "" : failed.message()),
+                Reproduction.of(replay));
+        evidence.outcome.status = Status.NO_VERDICT;
+        evidence.outcome.failures.add(new TestFailure(finding, report, null));
     }
 
     /** @param plain the failed execution on a plain JVM, or null */
-    Verdict failed(Evidence evidence, String why, @Nullable Execution plain) {
+    void failed(Evidence evidence, String why, @Nullable Execution plain) {
         Attempt failed = evidence.obstacle == null && evidence.hasOnlyFailed() ? evidence.failed : null;
         String reason = why;
         String replay = "";
@@ -63,12 +73,14 @@ final class RedVerdicts {
                 ? String.valueOf(where)
                 : failed != null ? failed.cause().violation().detail() : "";
         Execution execution = plain != null ? plain : failed != null ? failed.execution() : null;
-        return new Verdict(
-                Outcome.FAILED,
-                failed != null,
-                reason,
-                execution,
-                new Verdict.Failure(report(reason, message, replay, where), Attempt.oneLine(message), replay, null));
+        SuiteFinding finding = TestFailure.findingOf(
+                FindingKind.FAILED,
+                null,
+                evidence.test,
+                List.of(reason, Attempt.oneLine(message)),
+                Reproduction.of(replay));
+        evidence.outcome.status = failed == null ? Status.NOT_SIMULATED : Status.SIMULATED;
+        evidence.outcome.failures.add(new TestFailure(finding, report(reason, message, replay, where), execution));
     }
 
     /** @param cause a sentence that names the earlier test or the condition that the failure needs, followed by a space; or an empty string */

@@ -7,6 +7,7 @@ import dev.ariadne.sim.junit.DebuggedTest;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.suite.advice.FaultedRun;
+import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.util.List;
 
 /** Performs the runs of one test that the options select, such as the seed of a replay line. */
@@ -17,34 +18,47 @@ final class Replay {
     private Replay() {}
 
     /** @param order the tests of {@code -Dsim.order}; the test runs alone unless they include it */
-    static Verdict of(SelectedTest selected, List<SelectedTest> order, SuiteSettings settings) {
+    static TestOutcome of(SelectedTest selected, List<SelectedTest> order, SuiteSettings settings) {
         SelectedTest test = order.stream()
                 .filter(other -> other.id().equals(selected.id()))
                 .findFirst()
                 .orElse(selected);
         Setup setup = new Setup(order.contains(test) ? order : List.of(test), settings.conditions, settings.intensity);
+        TestOutcome outcome = new TestOutcome();
         if (settings.mode == Mode.REQUESTS) {
-            return new RequestReplay(setup, settings).run();
+            new RequestReplay(setup, settings)
+                    .run()
+                    .ifPresent(report -> outcome.failures.add(TestFailure.ofReplay(test, report)));
+            return outcome;
         }
         String plan = settings.mode == Mode.FAULTS
                 ? settings.options.get(SimOption.PLAN).orElse(null)
                 : null;
-        if (plan != null) {
-            new FaultedTest(test, setup, settings).printAlarms(settings.options.plan(SimOption.PLAN, plan));
-        }
+        List<String> alarms = plan == null
+                ? List.of()
+                : new FaultedTest(test, setup, settings).check(settings.options.plan(SimOption.PLAN, plan));
         SimulatedTests simulation =
                 new SimulatedTests(setup, test, settings, plan == null ? null : FaultedRun::permitFaults);
         DebuggedTest.run(test.id(), settings.options);
+        SimFailure report = null;
         try {
             new TestParts(simulation.runner, settings.options, test.type())
                     .list(() -> new SeedBatch.Settings(1, VERIFYING_SEEDS), List.of())
                     .forEach(part -> part.body().run());
         } catch (SimFailure failure) {
-            String reason =
-                    String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-            return Verdict.ofReport(
-                    true, reason, simulation.anyExecutionOf(test).orElse(null), failure);
+            report = failure;
         }
-        return Verdict.ofPassed(simulation.anyExecutionOf(test).orElseThrow());
+        if (plan != null) { // the test does not expect the fault, so only the oracles decide
+            report = alarms.isEmpty()
+                    ? null
+                    : report == null ? new SimFailure(alarms, null) : report.withLine(0, String.join("\n", alarms));
+        }
+        if (report == null) {
+            outcome.end(simulation.anyExecutionOf(test).orElseThrow(), Status.SIMULATED);
+        } else {
+            outcome.execution = simulation.anyExecutionOf(test).orElse(null);
+            outcome.failures.add(TestFailure.ofReplay(test, report));
+        }
+        return outcome;
     }
 }

@@ -1,14 +1,12 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.run.FindingId;
-import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.suite.ExploringRun.Sighting;
 import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.Selection;
-import dev.ariadne.sim.suite.summary.RequestResults;
+import dev.ariadne.sim.suite.summary.FindingKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,10 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Turns the anomalies of a {@link RequestSearch} into one finding for each bug, and applies the file of accepted findings. */
+/** Turns the anomalies of a {@link RequestSearch} into one finding for each bug. */
 final class RequestFindings {
-    /** Takes the place of the test in an accepted entry, because any test may reach the finding. */
-    private static final String TEST = "requests";
 
     /** Each run that isolates a finding starts the application again, so together they may add only this part of the search's CPU budget. */
     private static final int ISOLATION_ONE_IN = 4;
@@ -38,25 +34,14 @@ final class RequestFindings {
                 .forEach(each -> byId.putIfAbsent(each.anomaly().id(), each));
     }
 
-    static boolean isAccepted(FindingId id) {
-        return new AcceptedFile(BuildTool.top()).listsFinding(TEST, scope(), id);
-    }
-
-    private static String scope() {
-        String module = BuildTool.withSlashes(BuildTool.top().relativize(BuildTool.module()));
-        return module.isEmpty() ? "." : module.replaceAll("[\\s#]", "_");
-    }
-
-    RequestResults addTo(List<RequestResults.Endpoint> endpoints) {
-        List<String> accepted = new ArrayList<>();
+    /** An accepted anomaly is a finding of its own, so that its entry does not cover the other symptoms of its probable cause. */
+    void addTo(Examination examination) {
         List<List<Sighting>> bugs = new ArrayList<>();
         byId.forEach((id, sighting) -> {
             Anomaly anomaly = sighting.anomaly();
-            if (settings.accepts && !isAccepted(id)) {
-                AcceptedFile.update(BuildTool.top(), file -> file.addFinding(TEST, scope(), id, anomaly.headline()));
-            }
-            if (isAccepted(id)) {
-                accepted.add(id + " " + anomaly.headline());
+            if (settings.acceptance.accepts(
+                    FindingKind.WRONG_DATA.ownerOf(sighting.test().key()), id)) {
+                add(sighting, List.of(), examination);
                 return;
             }
             bugs.stream()
@@ -65,17 +50,18 @@ final class RequestFindings {
                     .findFirst()
                     .ifPresentOrElse(bug -> bug.add(sighting), () -> bugs.add(new ArrayList<>(List.of(sighting))));
         });
-        return new RequestResults(endpoints, bugs.stream().map(this::describe).toList(), accepted);
+        for (List<Sighting> bug : bugs) {
+            List<String> remarks = bug.stream()
+                    .skip(1)
+                    .map(each -> "Probably the same bug (" + each.anomaly().id() + "): "
+                            + each.anomaly().description())
+                    .toList();
+            add(alone(bug.get(0)), remarks, examination);
+        }
     }
 
-    private RequestResults.Finding describe(List<Sighting> bug) {
-        List<String> remarks = bug.stream()
-                .skip(1)
-                .map(each -> "Probably the same bug (" + each.anomaly().id() + "). "
-                        + each.anomaly().headline())
-                .toList();
-        Sighting shown = alone(bug.get(0));
-        return shown.describe(shown.savePlan(), remarks);
+    private static void add(Sighting shown, List<String> remarks, Examination examination) {
+        examination.of(shown.test()).outcome.failures.add(new TestFailure(shown.describe(shown.savePlan(), remarks)));
     }
 
     /** Returns the same anomaly from a run with only its own test and call, if it occurs there. Such a run replays faster. */

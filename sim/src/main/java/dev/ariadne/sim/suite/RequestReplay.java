@@ -14,7 +14,7 @@ import dev.ariadne.sim.suite.requests.CallId;
 import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.SavedAnomaly;
 import dev.ariadne.sim.suite.requests.Selection;
-import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.FindingKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,8 @@ final class RequestReplay {
                 "A replay with -Dsim.all=requests needs the plan of a finding. Use its Replay or Verify line.");
     }
 
-    Verdict run() {
+    /** Returns nothing if the replay passes. */
+    Optional<SimFailure> run() {
         ExploringRun run = perform();
         Optional<Sighting> found = run.sightingOf(id)
                 .or(() -> run.sightings().stream()
@@ -71,7 +72,7 @@ final class RequestReplay {
         }
         Progress.print((verifies ? "The fix of " + id + " is verified. " : "The finding " + id + " does not occur. ")
                 + describeExperiments(run));
-        return new Verdict(Outcome.PASSED, true, "", null, null);
+        return Optional.empty();
     }
 
     private String describeExperiments(ExploringRun run) {
@@ -110,7 +111,7 @@ final class RequestReplay {
 
     /** A partial fix can change the evidence, so any finding counts. */
     private boolean preventsVerification(Anomaly anomaly) {
-        return !RequestFindings.isAccepted(anomaly.id());
+        return !settings.acceptance.isListed(FindingKind.WRONG_DATA.ownerOf(call.test()), anomaly.id());
     }
 
     private Conclusion conclusionOf(ExploringRun run) {
@@ -120,7 +121,7 @@ final class RequestReplay {
                 .orElseGet(() -> Conclusion.notChecked(call, run.whyNotConcluded(call)));
     }
 
-    private static Verdict failure(List<String> lines) {
-        return Verdict.ofReport(true, lines.get(0), null, new SimFailure(lines, null));
+    private static Optional<SimFailure> failure(List<String> lines) {
+        return Optional.of(new SimFailure(lines, null));
     }
 }

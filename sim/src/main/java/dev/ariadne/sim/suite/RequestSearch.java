@@ -10,7 +10,7 @@ import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.requests.Selection;
 import dev.ariadne.sim.suite.requests.Selection.Scope;
-import dev.ariadne.sim.suite.summary.RequestResults;
+import dev.ariadne.sim.suite.summary.Endpoint;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,7 +65,8 @@ final class RequestSearch {
         }
     }
 
-    RequestResults run() {
+    /** Adds the findings to the outcomes of their tests, and returns the coverage. */
+    List<Endpoint> run() {
         List<String> ofShard = endpointsOfShard();
         CallQueue queue = new CallQueue(calls.values().stream()
                 .filter(call -> ofShard.contains(call.id().endpoint()))
@@ -85,10 +86,10 @@ final class RequestSearch {
             perform(round, Scope.ALL);
         }
         settings.progress.setPhase("explaining the findings");
-        return new RequestFindings(sightings, settings)
-                .addTo(endpoints.stream()
-                        .map(endpoint -> coverageOf(endpoint, ofShard.contains(endpoint)))
-                        .toList());
+        new RequestFindings(sightings, settings).addTo(examination);
+        return endpoints.stream()
+                .map(endpoint -> coverageOf(endpoint, ofShard.contains(endpoint)))
+                .toList();
     }
 
     /** Divides the endpoints that can be replayed. A shard never gets none of them, because its build would then fail. */
@@ -179,7 +180,7 @@ final class RequestSearch {
                         checked.stream().mapToLong(each -> each.tried().size()).sum(), "experiment"));
     }
 
-    private RequestResults.Endpoint coverageOf(String endpoint, boolean isOfShard) {
+    private Endpoint coverageOf(String endpoint, boolean isOfShard) {
         List<Conclusion> own = conclusions.stream()
                 .filter(each -> each.call().endpoint().equals(endpoint))
                 .toList();
@@ -190,35 +191,44 @@ final class RequestSearch {
         long replayable = made.stream()
                 .filter(call -> call.obstacle() == Call.Obstacle.NONE)
                 .count();
-        String reason;
+        List<String> gaps;
         if (!checked.isEmpty()) {
-            reason = "";
+            gaps = gapsOf(endpoint, checked);
         } else if (!own.isEmpty()) {
-            reason = Attempt.oneLine(own.get(0).obstacle());
+            gaps = List.of(Attempt.oneLine(own.get(0).obstacle()));
         } else if (replayable > 0) {
-            reason = isOfShard ? "The time ran out. Raise -Dsim.cpu or -Dsim.time." : "It belongs to another shard.";
+            gaps = List.of(
+                    isOfShard ? "The time ran out. Raise -Dsim.cpu or -Dsim.time." : "It belongs to another shard.");
         } else {
-            reason = made.stream()
+            gaps = List.of(made.stream()
                     .map(Call::obstacle)
                     .min(Comparator.naturalOrder())
                     .map(obstacle -> obstacle.reason)
-                    .orElse(RequestResults.Endpoint.NOT_CALLED);
+                    .orElse(Endpoint.NOT_CALLED));
         }
-        return new RequestResults.Endpoint(
+
+        return new Endpoint(
                 endpoint,
-                reason,
                 replayable,
                 checked.stream().map(Conclusion::call).distinct().count(),
-                racedWithPartners.contains(endpoint),
                 checked.stream().mapToLong(each -> each.tried().size()).sum(),
-                checked.stream()
-                        .flatMap(each -> each.unstableTables().stream())
-                        .distinct()
-                        .toList(),
-                checked.stream()
-                        .flatMap(each -> each.comparisons().stream())
-                        .flatMap(each -> each.excused().stream())
-                        .distinct()
-                        .toList());
+                gaps.stream().distinct().toList());
+    }
+
+    /** Returns the parts that are missing from the check of an endpoint. */
+    private List<String> gapsOf(String endpoint, List<Conclusion> checked) {
+        List<String> gaps = new ArrayList<>();
+        if (!racedWithPartners.contains(endpoint)) {
+            gaps.add("It has raced only with its own copy.");
+        }
+        checked.stream()
+                .flatMap(each -> each.unstableTables().stream())
+                .forEach(table -> gaps.add(
+                        "The rows of " + table + " are not compared, because they differ between equal serial runs."));
+        checked.stream()
+                .flatMap(each -> each.comparisons().stream())
+                .flatMap(each -> each.excused().stream())
+                .forEach(difference -> gaps.add("A correct service can also leave " + difference + "."));
+        return gaps;
     }
 }

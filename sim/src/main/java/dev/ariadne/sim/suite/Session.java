@@ -1,14 +1,16 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.finding.AcceptedFinding;
 import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.junit.AnnotatedTestCount;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.suite.summary.Advice;
 import dev.ariadne.sim.suite.summary.BuildReport;
+import dev.ariadne.sim.suite.summary.Endpoint;
 import dev.ariadne.sim.suite.summary.JvmResults;
-import dev.ariadne.sim.suite.summary.RequestResults;
+import dev.ariadne.sim.suite.summary.JvmResults.Search;
 import dev.ariadne.sim.suite.summary.TestResult;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -40,14 +42,13 @@ public final class Session implements LauncherSessionListener {
     /** The roots of all discoveries. The build's filters remove tests from them after each discovery. */
     final List<TestDescriptor> discovered = new ArrayList<>();
 
-    /** The verdicts by the tests' IDs. */
-    final Map<String, Verdict> verdicts = new HashMap<>();
+    /** The outcomes by the tests' IDs. */
+    final Map<String, TestOutcome> outcomes = new HashMap<>();
 
     final List<TestResult> results = new ArrayList<>();
 
-    final List<Advice> advice = new ArrayList<>();
-
-    final List<RequestResults> requests = new ArrayList<>();
+    final List<String> triedFaults = new ArrayList<>();
+    final List<Endpoint> endpoints = new ArrayList<>();
 
     /** The differences between the tests' containers and their images. */
     final Set<String> differences = new TreeSet<>();
@@ -57,9 +58,6 @@ public final class Session implements LauncherSessionListener {
     SuiteSettings settings;
 
     private final int earlierAnnotatedTests = AnnotatedTestCount.count();
-
-    /** Whether the launcher has discovered a test with {@code @SimTest} or {@code @OnMachine}, which may run after the other tests. */
-    boolean hasAnnotatedTests;
 
     /** Called by the service loader. */
     public Session() {}
@@ -88,86 +86,58 @@ public final class Session implements LauncherSessionListener {
         Objects.requireNonNull(settings).classOrder.ifPresent(later::sort);
         return Stream.concat(TestNode.testsBelow(root).stream(), later.stream())
                 .distinct()
-                .filter(test -> !verdicts.containsKey(test.id()))
+                .filter(test -> !outcomes.containsKey(test.id()))
                 .toList();
     }
 
-    private JvmResults ownResults() {
+    private JvmResults ownResults(String module, SuiteSettings used) {
         return new JvmResults(
-                BuildTool.withSlashes(BuildTool.top().relativize(BuildTool.module())),
+                module,
+                used.requiredSearch(),
                 results,
                 AnnotatedTestCount.count() - earlierAnnotatedTests,
-                advice,
                 List.copyOf(differences),
-                requests);
+                triedFaults,
+                endpoints,
+                results.stream()
+                        .flatMap(used.acceptance::staleEntriesOf)
+                        .map(AcceptedFinding::toString)
+                        .toList());
     }
 
     /**
-     * Returns whether this JVM must fail because the build has simulated nothing. The Maven plugin and the Gradle script decide that themselves.
-     * One of several Surefire forks cannot decide it, and receives its classes without discovering them first.
+     * Passes the results to the build tool's integration. Without one, prints the summary of the build's JVMs so far.
+     *
+     * @throws BadSettingException if the build has checked nothing so far. No fork knows whether it is the last one, so it cannot wait for the others.
      */
-    boolean mustFailForLackOfSimulation() {
-        boolean isOneOfSeveralForks = BuildFolder.ofMaven().isPresent() && discovered.size() == 1;
-        return SimOption.BUILD.value().isEmpty()
-                && !isOneOfSeveralForks
-                && !hasAnnotatedTests
-                && results.stream().noneMatch(result -> result.isSimulated() || result.failsBuild())
-                && BuildFolder.ofMaven().map(JvmResults::allIn).orElse(List.of()).stream()
-                        .noneMatch(JvmResults::hasSimulated);
-    }
-
-    /**
-     * Like {@link #mustFailForLackOfSimulation}, for a build in which {@code -Dsim.all=requests} has checked no endpoint so far. One of several forks
-     * fails too, although a later fork may check an endpoint, because no fork knows that it is the last one.
-     */
-    boolean mustFailForLackOfEndpoints() {
-        if (requests.isEmpty()) {
-            return false;
-        }
-        Stream<RequestResults> earlier = BuildFolder.ofMaven().map(JvmResults::allIn).orElse(List.of()).stream()
-                .flatMap(jvm -> jvm.requests().stream());
-        return SimOption.BUILD.value().isEmpty()
-                && results.stream().noneMatch(TestResult::failsBuild)
-                && Stream.concat(requests.stream(), earlier).noneMatch(RequestResults::hasChecked);
-    }
-
-    /** Passes the results to the build tool's integration. Without one, prints the summary of the build's JVMs so far. */
     void publish() {
-        JvmResults own = ownResults();
         SuiteSettings used = settings;
-        if (SimOption.BUILD.value().isPresent() && used != null) {
+        if (used == null) {
+            return;
+        }
+        Path top = BuildTool.top();
+        JvmResults own = ownResults(BuildTool.withSlashes(top.relativize(BuildTool.module())), used);
+        Optional<Path> folder = BuildFolder.ofMaven();
+        if (SimOption.BUILD.value().isPresent()) {
             own.saveIn(Path.of(SimOption.BUILD.value().orElseThrow()));
-        } else if (used != null && !used.isReplay && !results.isEmpty()) {
-            Optional<Path> folder = BuildFolder.ofMaven();
-            folder.ifPresent(own::saveIn);
+        } else if (used.isReplay || (results.isEmpty() && (own.search() == Search.NONE || !outcomes.isEmpty()))) {
+            return; // this session has only repeated failed tests, or its module has no test to examine
+        } else if (folder.isPresent()) {
+            own.saveIn(folder.get());
             BuildFolder.exclusively(
-                    folder, () -> report(folder.map(JvmResults::allIn).orElse(List.of(own)), used));
+                    folder.get(), () -> report(JvmResults.allIn(folder.get()), top.resolve("target/sim"), used));
+        } else { // without Maven's process, the results of the other modules are unknown
+            report(List.of(ownResults("", used)), new OutputFolder("").folder(), used);
         }
     }
 
-    private void report(List<JvmResults> all, SuiteSettings used) {
-        boolean isMaven = BuildFolder.ofMaven().isPresent();
-        Path top = BuildTool.top();
-        boolean isWholeBuild = isMaven
-                && top.equals(BuildTool.module())
-                && discovered.size() > 1
-                && all.size() == 1
-                && System.getProperty("test") == null;
-        // Without Maven's process, the results of the other modules are unknown.
-        Progress.print(
-                isMaven
-                        ? BuildReport.writeAll(all, top, top.resolve("target/sim"), isWholeBuild, used.options)
-                        : BuildReport.writeAll(
-                                List.of(new JvmResults(
-                                        "",
-                                        results,
-                                        all.get(0).annotatedTests(),
-                                        advice,
-                                        List.copyOf(differences),
-                                        requests)),
-                                top,
-                                new OutputFolder("").folder(),
-                                false,
-                                used.options));
+    private static void report(List<JvmResults> jvms, Path output, SuiteSettings used) {
+        BuildReport report = BuildReport.write(jvms, BuildTool.top(), output, used.options);
+        Progress.print(report.text());
+        if (!report.lack().isEmpty() && !report.hasFailures()) {
+            throw new BadSettingException(
+                    report.lack()
+                            + " If a later fork or module would check something, use the Maven plugin or the Gradle script, which wait for the whole build.");
+        }
     }
 }

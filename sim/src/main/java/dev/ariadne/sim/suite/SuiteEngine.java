@@ -43,7 +43,6 @@ public final class SuiteEngine implements TestEngine {
             Discovery discovery = new Discovery(request, root, session.catalog);
             TakenTestFilter.take(discovery.run(DiscoveryListener.engineFilters()));
             session.discovered.add(root);
-            session.hasAnnotatedTests |= discovery.hasAnnotatedTests;
         }
         return root;
     }

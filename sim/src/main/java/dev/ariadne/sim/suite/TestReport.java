@@ -1,13 +1,16 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Execution.Dynamic;
-import dev.ariadne.sim.suite.summary.AcceptedTests;
-import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.SuiteFinding;
+import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.TestExecutionResult;
@@ -37,15 +40,26 @@ final class TestReport {
         this.node = node;
     }
 
-    /** Adds a failure that the team has accepted. */
-    void addAccepted(Verdict verdict) {
-        add(node.originalId, new Result(null, "Accepted in " + AcceptedTests.FILE + ". " + verdict.reason(), false));
-    }
-
-    /** The first failed invocation gets the verdict's report, and the others keep their own exceptions. */
-    void add(Verdict verdict) {
-        Throwable report = verdict.failure() == null ? null : verdict.failure().thrown();
-        Execution execution = verdict.execution();
+    /** The first failed invocation gets the report, and the others keep their own exceptions. A test whose own failure is accepted is skipped. */
+    void add(TestOutcome outcome) {
+        SimFailure report = outcome.report();
+        Optional<SuiteFinding> accepted = outcome.accepted.stream()
+                .filter(each -> !each.kind().isOfMainCode())
+                .findFirst();
+        if (report == null && accepted.isPresent()) {
+            add(
+                    node.originalId,
+                    new Result(
+                            null,
+                            "Accepted in " + AcceptedFile.NAME + ". "
+                                    + accepted.get().comment(),
+                            false));
+            return;
+        }
+        Execution execution = outcome.failures.stream()
+                .findFirst()
+                .map(TestFailure::execution)
+                .orElse(outcome.execution);
         boolean isReported = false;
         for (Dynamic each : execution == null ? List.<Dynamic>of() : execution.executedDynamic()) {
             Throwable failure = each.failure == null || report == null ? null : isReported ? each.failure : report;
@@ -55,13 +69,13 @@ final class TestReport {
                     .computeIfAbsent(each.original.getParentId().orElse(""), parent -> new LinkedHashMap<>())
                     .put(each.original.getUniqueId(), each.original);
         }
-        boolean isSkipped = verdict.outcome() == Outcome.SKIPPED;
+        Execution skipped = outcome.status == Status.SKIPPED ? execution : null;
         add(
                 node.originalId,
                 new Result(
                         isReported ? null : report,
-                        isSkipped ? verdict.reason() : null,
-                        isSkipped && execution != null && execution.isDisabled));
+                        skipped == null ? null : skipped.skipReason,
+                        skipped != null && skipped.isDisabled));
     }
 
     private void add(String id, Result result) {

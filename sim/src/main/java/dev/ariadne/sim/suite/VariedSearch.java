@@ -1,14 +1,16 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.engine.batch.Diagnoser;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.suite.summary.Outcome;
+import dev.ariadne.sim.suite.summary.FindingKind;
 import dev.ariadne.sim.world.Variation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,14 +18,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Repeats the tests that have passed with all {@linkplain Variation variations}. These runs stay out of the {@link Evidence}, because their failures
- * must not change a verdict unless the build is strict.
+ * Repeats the tests that have passed with all {@linkplain Variation variations}. These runs stay out of the {@link Evidence}, because the
+ * experiments that explain other failures have no variations.
  */
 final class VariedSearch {
     private static final int NAMED_MAX = 3;
@@ -94,18 +95,28 @@ final class VariedSearch {
         return examination.of(test).hasOnlyPassed() && !failures.containsKey(test.id());
     }
 
-    /** Returns the verdict on a test that has failed in this search. This performs further runs. */
-    Optional<Verdict> explain(SelectedTest test) {
-        Attempt first = failures.get(test.id());
-        if (first == null) {
-            return Optional.empty();
+    /** Reports the failures of the tests that have no other finding. This performs further runs. */
+    void report() {
+        for (Attempt first : failures.values()) {
+            Evidence evidence = examination.of(first.test());
+            if (evidence.outcome.hasPassedOnMachine()) {
+                explain(first, evidence);
+            }
         }
-        boolean shrinks = !first.doesNotEnd() && explained++ < SHRUNK_MAX;
+    }
+
+    private void explain(Attempt first, Evidence evidence) {
+        SelectedTest test = first.test();
+        FindingId id = first.findingId(AcceptedFile.FLAKY);
+        boolean shrinks =
+                !first.doesNotEnd() && !settings.acceptance.isListed(test.key(), id) && explained++ < SHRUNK_MAX;
         Attempt failed = first.doesNotEnd() ? first : isolated(first);
         SimulatedTests simulation = new SimulatedTests(failed.setup(), test, settings);
         RunResult run = simulation.runner.run(failed.setup().runOf(failed.seed()));
-        if (run.failure() == null) {
-            return Optional.empty(); // the result depends on the state of the JVM, and not on the run
+        if (run.failure() == null) { // the result depends on the state of the JVM, and not on the run
+            evidence.outcome.notChecked.add(
+                    "It has failed in a varied run, but that failure does not repeat: " + first.headline() + ".");
+            return;
         }
         Diagnosis diagnosis = new Diagnoser(
                         simulation.runner, shrinks ? settings.options.shrinkBudget(true) : 0, settings.options)
@@ -114,8 +125,11 @@ final class VariedSearch {
         String reason =
                 failed.headline() + ". " + describe(RunSpec.variationsUsedIn(SavedPlans.of(diagnosis.failed())));
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
-        Outcome outcome = settings.isStrict ? Outcome.SEED : Outcome.PASSED;
-        return Optional.of(FailureAnalysis.verdict(outcome, reason, failed, simulation, diagnosis, report));
+        evidence.outcome.failures.add(
+                FailureAnalysis.failure(FindingKind.SEED, reason, failed, simulation, diagnosis, report)
+                        .withId(id));
+        evidence.runs++;
+        evidence.failures++;
     }
 
     private static String describe(List<Variation> variations) {

@@ -1,13 +1,14 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.suite.summary.Outcome;
-import dev.ariadne.sim.suite.summary.PlainRun;
+import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,15 +20,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the evidence of an {@link Examination} into verdicts. Only a test that has passed on a machine or on a plain JVM can be green. The type and
+ * Turns the evidence of an {@link Examination} into the {@link TestOutcome} of each test. Only a test that has passed on a machine or on a plain JVM can be green. The type and
  * the message of a test's exception never decide a verdict.
  */
 final class Verdicts {
-    private static final String SAME_ORDER = "It also fails in this order on a plain JVM.";
 
     private final Examination examination;
     private final SuiteSettings settings;
-    private final Map<String, Verdict> verdicts = new HashMap<>();
 
     /** The tests on which the simulation has no verdict, with the reasons. */
     private final Map<String, String> undecided = new HashMap<>();
@@ -41,14 +40,13 @@ final class Verdicts {
         red = new RedVerdicts(settings);
     }
 
-    /** Returns the verdicts by the tests' IDs. This performs further runs, on machines and on plain JVMs. */
-    static Map<String, Verdict> of(Examination examination) {
+    /** Performs further runs, on machines and on plain JVMs. */
+    static void reach(Examination examination) {
         Verdicts all = new Verdicts(examination);
         examination.settings.progress.setPhase("explaining the failures");
         examination.all().forEach(all::judgeSimulation);
 
         all.consultPlainJvm();
-        return all.verdicts;
     }
 
     private void judgeSimulation(Evidence evidence) {
@@ -64,36 +62,68 @@ final class Verdicts {
                     id,
                     (settings.repeatsFailures() ? ofAllSeeds : "It fails on a machine: ") + failed.headline() + ".");
         } else {
-            verdicts.put(
-                    id, Verdict.ofPassed(Objects.requireNonNull(evidence.passed).execution()));
+            evidence.outcome.end(Objects.requireNonNull(evidence.passed).execution(), Status.SIMULATED);
         }
     }
 
+    /** Reports each finding of a flaky test. The experiments are costly, so only the first finding that the file does not list gets them. */
     private void explain(Evidence evidence, Attempt failed) {
-        SelectedTest test = evidence.test;
-        FailureAnalysis analysis = new FailureAnalysis(evidence, settings, polluters);
-        if (!evidence.failedFirst && settings.accepted.accepts(test.key(), Outcome.SEED)) {
-            verdicts.put(test.id(), analysis.withoutExperiments());
-            return;
+        TestOutcome outcome = evidence.outcome;
+        outcome.end(Objects.requireNonNull(evidence.passed).execution(), Status.SIMULATED);
+        boolean hasExplained = false;
+        for (Map.Entry<FindingId, Attempt> each : evidence.failuresById.entrySet()) {
+            FindingId id = each.getKey();
+            Evidence own = each.getValue().equals(failed) ? evidence : evidence.on(each.getValue());
+            if (outcome.failures.stream()
+                    .anyMatch(known -> id.equals(known.finding().id()))) {
+                continue;
+            }
+            // A failure in the order of the build may fail the ordinary build too, and then cannot be accepted.
+            boolean isListed = settings.acceptance.isListed(evidence.test.key(), id);
+            if (hasExplained || (isListed && !own.failedFirst)) {
+                outcome.failures.add(new FailureAnalysis(own, settings, polluters)
+                        .withoutExperiments()
+                        .withId(id));
+            } else {
+                hasExplained = explainByExperiments(own, id, outcome) && !isListed;
+            }
+            if (each.getValue().equals(failed) && !outcome.failures.isEmpty()) {
+                OtherCauses.of(evidence, outcome.failures.get(0), settings, polluters)
+                        .forEach(outcome::addCause);
+            }
         }
-        FailureAnalysis.Result result = analysis.run().orElse(null);
+        if (!outcome.failures.isEmpty()) {
+            outcome.status = Status.SIMULATED;
+            Optional.ofNullable(undecided.remove(evidence.test.id())).ifPresent(outcome.notChecked::add);
+        }
+    }
+
+    /** Returns whether the failure is a finding. */
+    private boolean explainByExperiments(Evidence evidence, FindingId id, TestOutcome outcome) {
+        SelectedTest test = evidence.test;
+        FailureAnalysis.Result result =
+                new FailureAnalysis(evidence, settings, polluters).run().orElse(null);
         if (result == null) {
+            Attempt failed = Objects.requireNonNull(evidence.failed);
             undecided.put(
                     test.id(),
                     "Its result on a machine does not repeat, and seed " + failed.seed() + " failed: "
                             + failed.headline() + ".");
-            return;
+            return false;
+        } else if (result.failure() == null) {
+            return false;
         }
-        Verdict verdict =
-                result.verdict().withOtherCauses(OtherCauses.of(evidence, result.verdict(), settings, polluters));
+        outcome.failures.add(result.failure().withId(id));
         // The run of all tests on a plain JVM has this order too.
         if (!result.order().isEmpty() && !settings.checksOnPlainJvm && !evidence.usesDocker) {
             PlainJvm.Result plain = PlainJvm.run(
                             result.order(), any -> settings.hang, any -> settings.deadline.hasPassed(), settings)
                     .get(test.id());
-            verdict = plain != null && plain.isRed() ? verdict.confirmed(SAME_ORDER) : verdict;
+            if (plain != null && plain.isRed()) {
+                outcome.confirm("It also fails in this order on a plain JVM.");
+            }
         }
-        verdicts.put(test.id(), verdict);
+        return true;
     }
 
     private static PlainJvm.Result resultOf(Map<String, PlainJvm.Result> results, SelectedTest test) {
@@ -102,29 +132,27 @@ final class Verdicts {
 
     /** A condition or an assumption can hold on the real computer but not on a machine, so a plain JVM must skip the same tests. */
     private void compareSkips(SelectedTest test, PlainJvm.Result plain) {
-        Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));
-        if (!plain.isGreen() || plain.execution().skipCount() < skips(simulated)) {
+        if (!plain.isGreen() || plain.execution().skipCount() < skipsOf(test)) {
+            String reason = Objects.requireNonNull(examination.of(test).outcome.execution).skipReason;
             undecided.put(
                     test.id(),
                     "It is skipped on a machine"
-                            + (simulated.reason().isEmpty()
-                                    ? ", at least in part."
-                                    : ": " + Attempt.oneLine(simulated.reason())));
-            verdicts.remove(test.id());
+                            + (Strings.isNullOrEmpty(reason) ? ", at least in part." : ": " + Attempt.oneLine(reason)));
         }
     }
 
-    private static long skips(@Nullable Verdict verdict) {
-        return verdict == null || verdict.failure() != null || verdict.execution() == null
+    private long skipsOf(SelectedTest test) {
+        TestOutcome outcome = examination.of(test).outcome;
+        return undecided.containsKey(test.id()) || !outcome.failures.isEmpty() || outcome.execution == null
                 ? 0
-                : verdict.execution().skipCount();
+                : outcome.execution.skipCount();
     }
 
     /** Runs the tests on a plain JVM, which decides the undecided tests, and can fail any other test. */
     private void consultPlainJvm() {
         List<SelectedTest> tests = examination.ofBuild.tests;
         Set<SelectedTest> skipped = tests.stream()
-                .filter(test -> skips(verdicts.get(test.id())) > 0 && !test.isAlwaysDisabled())
+                .filter(test -> skipsOf(test) > 0 && !test.isAlwaysDisabled())
                 .collect(Collectors.toSet());
         PlainSelection selection = new PlainSelection(
                 examination,
@@ -149,40 +177,35 @@ final class Verdicts {
         for (SelectedTest test : tests) {
             PlainJvm.Result plain = results.get(test.id());
             PlainRun run = selection.of(test, plain);
-            verdicts.put(test.id(), combined(examination.of(test), plain).with(run));
+            if (run != PlainRun.DONE) {
+                examination.of(test).outcome.notChecked.add(run.gap);
+            }
+            combine(examination.of(test), plain);
         }
     }
 
     /** @param plain null if the test has not run on a plain JVM */
-    private Verdict combined(Evidence evidence, PlainJvm.@Nullable Result plain) {
-        SelectedTest test = evidence.test;
-        String why = undecided.get(test.id());
+    private void combine(Evidence evidence, PlainJvm.@Nullable Result plain) {
+        TestOutcome outcome = evidence.outcome;
+        String why = undecided.get(evidence.test.id());
         if (why != null) {
-            return plain == null ? ofDockerTest(evidence, why) : ofPlainJvm(evidence, why, plain);
+            outcome.execution = null;
+            if (plain == null) { // on a plain JVM, the test would look for Docker
+                red.withoutVerdict(evidence, why + " It uses containers, so it does not run on a plain JVM.");
+            } else {
+                decideByPlainJvm(evidence, why, plain);
+            }
+        } else if (plain != null && !plain.isGreen() && !plain.isBlocked()) {
+            if (outcome.failures.isEmpty()) {
+                outcome.execution = null;
+                decideByPlainJvm(evidence, "It passes on a machine.", plain);
+            } else if (plain.ending() != PlainJvm.Ending.NOT_RUN) {
+                outcome.confirm("It has also failed on a plain JVM, so it cannot be accepted.");
+            }
         }
-        Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));
-        if (plain == null || plain.isGreen() || plain.isBlocked() || simulated.outcome() == Outcome.FAILED) {
-            return simulated;
-        } else if (simulated.failure() == null) {
-            return ofPlainJvm(evidence, "It passes on a machine.", plain);
-        } else if (plain.ending() == PlainJvm.Ending.NOT_RUN) {
-            return simulated;
-        } else if (simulated.outcome() == Outcome.ORDER && evidence.failedFirst) {
-            return simulated.confirmed(SAME_ORDER);
-        }
-        // A flaky test keeps the heading that explains it, unless that would make the build green.
-        boolean isAccepted = settings.accepts || settings.accepted.accepts(test.key(), simulated.outcome());
-        return isAccepted
-                ? simulated.confirmed("It has also failed on a plain JVM, so it cannot be accepted.")
-                : simulated;
     }
 
-    /** A test with containers never runs on a plain JVM, where it would look for Docker. */
-    private Verdict ofDockerTest(Evidence evidence, String why) {
-        return red.withoutVerdict(evidence, why + " It uses containers, so it does not run on a plain JVM.");
-    }
-
-    private Verdict ofPlainJvm(Evidence evidence, String why, PlainJvm.Result plain) {
+    private void decideByPlainJvm(Evidence evidence, String why, PlainJvm.Result plain) {
         boolean failsOnMachines = evidence.hasOnlyFailed() && evidence.obstacle == null;
         Execution execution = plain.execution();
         String log = " See " + plain.log() + ".";
@@ -190,11 +213,11 @@ final class Verdicts {
             String how = plain.ending() == PlainJvm.Ending.EXITED
                     ? " A plain JVM exits during the test." + log
                     : failsOnMachines ? " It also fails on a plain JVM." : " It fails on a plain JVM.";
-            return red.failed(evidence, why + how, execution.failure == null ? null : execution);
+            red.failed(evidence, why + how, execution.failure == null ? null : execution);
         } else if (plain.isGreen()) {
-            return ofGreenPlainJvm(evidence, why, execution);
+            passOnPlainJvm(evidence, why, execution);
         } else if (!execution.blocked.isEmpty()) {
-            return red.withoutVerdict(
+            red.withoutVerdict(
                     evidence,
                     why + " On a plain JVM, it tries to use "
                             + String.join(" and ", Iterables.limit(Lists.reverse(execution.blocked), 3))
@@ -203,28 +226,32 @@ final class Verdicts {
             String reason = why + " On a plain JVM, it is still running after " + settings.hang.toSeconds() + " s; "
                     + SimOption.HANG_SECONDS + " raises that limit.";
             boolean isTooSlowForBoth = evidence.failed != null && evidence.failed.type() == FailureType.HANG;
-            return (failsOnMachines && !isTooSlowForBoth) || evidence.hasOnlyPassed()
-                    ? red.failed(evidence, reason, null)
-                    : red.withoutVerdict(evidence, reason);
+            if ((failsOnMachines && !isTooSlowForBoth) || evidence.hasOnlyPassed()) {
+                red.failed(evidence, reason, null);
+            } else {
+                red.withoutVerdict(evidence, reason);
+            }
+        } else {
+            red.withoutVerdict(evidence, why + " A plain JVM did not execute it." + log);
         }
-        return red.withoutVerdict(evidence, why + " A plain JVM did not execute it." + log);
     }
 
-    private Verdict ofGreenPlainJvm(Evidence evidence, String why, Execution plain) {
+    private void passOnPlainJvm(Evidence evidence, String why, Execution plain) {
         Attempt failed = evidence.failed;
         if (failed != null && evidence.hasOnlyFailed() && evidence.obstacle == null) {
             // The plain JVM has the conditions of the build, and not those of the options.
-            Optional<Verdict> ofConditions = new FailureAnalysis(evidence, settings, polluters)
+            Optional<TestFailure> ofConditions = new FailureAnalysis(evidence, settings, polluters)
                     .ofConditions(failed.setup(), settings.conditionsOfBuild);
             if (ofConditions.isPresent()) {
-                return ofConditions.get();
+                evidence.outcome.failures.add(ofConditions.get());
+                return;
             }
         }
-        if (plain.skipReason != null) {
-            return Verdict.ofPassed(plain);
+        evidence.outcome.end(plain, Status.NOT_SIMULATED);
+        if (plain.skipReason == null) {
+            String details =
+                    failed == null ? "" : " (" + failed.message() + ") Replay: " + red.replayOf(failed, failed.setup());
+            evidence.outcome.notChecked.add("Passed only on a plain JVM. " + why + details);
         }
-        String details =
-                failed == null ? "" : " (" + failed.message() + ") Replay: " + red.replayOf(failed, failed.setup());
-        return new Verdict(Outcome.NOT_SIMULATED, false, why + details, plain, null);
     }
 }

@@ -37,7 +37,7 @@ public enum SimOption {
             FLAG,
             BATCH,
             "",
-            "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`. With `-Dsim.all`, it accepts the [flaky and unsimulated tests](existing-tests.md#accept-known-problems) instead."),
+            "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`. With `-Dsim.all`, it accepts the [findings of the existing tests](existing-tests.md#accept-known-problems) instead."),
     THREADS(
             "sim.threads",
             NUMBER,
@@ -161,7 +161,7 @@ public enum SimOption {
             FLAG,
             Scope.ANNOTATED,
             "true false",
-            "Turns every warning of a run into a [failure](workloads.md#strict-tests). It replaces the annotation's setting. It also applies to the [varied runs](existing-tests.md#varied-runs) of `-Dsim.all`."),
+            "Turns every warning of a run into a [failure](workloads.md#strict-tests). It replaces the annotation's setting."),
     KEEP_GOING(
             "sim.keepGoing",
             FLAG,

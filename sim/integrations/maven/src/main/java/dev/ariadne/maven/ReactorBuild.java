@@ -4,7 +4,6 @@ import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.MavenCommand;
 import dev.ariadne.sim.engine.settings.Options;
-import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.suite.summary.BuildReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
@@ -117,15 +115,10 @@ final class ReactorBuild implements InvocationHandler {
 
     private void report() {
         boolean hasFailed = session.getResult().hasExceptions();
-        boolean isWholeBuild = !hasFailed
-                && session.getRequest().getSelectedProjects().isEmpty()
-                && session.getTopLevelProject().getBasedir().toPath().equals(top)
-                && Stream.of("test", "it.test", "groups", SimOption.EXECUTION.property)
-                        .noneMatch(session.getUserProperties()::containsKey);
+
         try {
-            BuildReport.Ending ending =
-                    BuildReport.finish(results, top, top.resolve("target/sim"), isWholeBuild, options);
-            System.out.print(ending.text());
+            BuildReport ending = BuildReport.finish(results, top, top.resolve("target/sim"), options);
+            System.out.println(ending.text());
             if (!ending.lack().isEmpty() && !hasFailed) {
                 session.getResult().addException(new MojoFailureException(ending.lack()));
             }

@@ -1,11 +1,11 @@
 package dev.ariadne.maven;
 
 import dev.ariadne.maven.TestExecution.Runner;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.suite.summary.AcceptedTests;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class TestMojo extends AbstractMojo {
         ReactorBuild build = ReactorBuild.of(session);
         try { // A test JVM would report these mistakes as a crash.
             OptionCheck.rejectMisspeltNames(session.getUserProperties().stringPropertyNames());
-            var unused = new AcceptedTests(build.top);
+            var unused = new AcceptedFile(build.top);
         } catch (BadSettingException e) {
             throw new MojoFailureException(e.getMessage());
         }

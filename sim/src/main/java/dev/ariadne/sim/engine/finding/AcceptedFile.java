@@ -24,28 +24,38 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and writes the checked-in file of the problems that a team accepts. */
+/** Reads and writes the checked-in file of the findings that a team accepts. */
 public final class AcceptedFile {
     public static final String NAME = "ariadne-accepted.txt";
     public static final String FINDING = "finding";
 
+    /** The subject in the {@link FindingId} of an existing test that fails in some runs. */
+    public static final String FLAKY = "flaky";
+
+    /** The subject in the {@link FindingId} of an existing test that has no verdict. */
+    public static final String NO_VERDICT = "no-verdict";
+
     private static final String HEADER = """
             # The known problems of this project's tests under Ariadne. -Dsim.accept updates this file.
-            # flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.
-            # finding: a known bug that a @SimTest finds. Any other finding still fails that test.
+            # Each line accepts one finding of a test. Any other finding still fails that test.
             """;
-    private static final String COMMENT = "(?:\\s+#\\s*(.*))?";
-    private static final List<Pattern> LINES = List.of(
-            Pattern.compile("(flaky|not-simulated|no-verdict)\\s+([^\\s#]+#\\S+)" + COMMENT),
-            Pattern.compile("(finding)\\s+(" + AcceptedFinding.FORMAT + ")" + COMMENT));
+
+    /** Version 0.7.0 wrote these lines below the first line of the header. */
+    private static final Set<String> OLD_HEADER = Set.of(
+            "# flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.",
+            "# finding: a known bug that a @SimTest finds. Any other finding still fails that test.");
+
+    private static final String COMMENT = "(?:\\s+#\\s*(?<comment>.*))?";
+    private static final Pattern LINE = Pattern.compile("finding\\s+(" + AcceptedFinding.FORMAT + ")" + COMMENT);
+
+    /** Matches the entries that version 0.7.0 wrote for existing tests. */
+    private static final Pattern OLD_LINE =
+            Pattern.compile("(flaky|not-simulated|no-verdict)\\s+([^\\s#]+#\\S+)" + COMMENT);
+
     private static final int COMMENT_LENGTH_MAX = 160;
 
-    /** @param test for a finding, the test is followed by the finding's ID */
-    public record Entry(String category, String test) {}
-
     /** The entries with their comments. */
-    private final Map<Entry, String> entries =
-            new TreeMap<>(Comparator.comparing(Entry::test).thenComparing(Entry::category));
+    private final Map<AcceptedFinding, String> entries = new TreeMap<>(Comparator.comparing(AcceptedFinding::toString));
 
     /** The lines that consist of a comment, apart from the header. */
     private final List<String> comments = new ArrayList<>();
@@ -61,26 +71,37 @@ public final class AcceptedFile {
         List<String> lines = Splitter.onPattern("\\R\ufeff?").trimResults().splitToList(read(file));
         for (int index = 0; index < lines.size(); index++) {
             String text = lines.get(index);
-            Matcher line = LINES.stream()
-                    .map(format -> format.matcher(text))
-                    .filter(Matcher::matches)
-                    .findFirst()
-                    .orElse(null);
-            if (line != null) {
-                entries.put(
-                        new Entry(line.group(1), line.group(2).replaceAll("\\s+", " ")),
-                        Strings.nullToEmpty(line.group(3)));
-            } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals)) {
+            Matcher line = LINE.matcher(text);
+            Matcher old = OLD_LINE.matcher(text);
+            if (line.matches()) {
+                entries.put(AcceptedFinding.parse(line.group(1).replaceAll("\\s+", " ")), commentOf(line));
+            } else if (old.matches()) {
+                migrate(old);
+            } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals) && !OLD_HEADER.contains(text)) {
                 comments.add(text);
             } else if (!text.isEmpty() && !text.startsWith("#")) {
-                throw new BadSettingException(
-                        file + ", line " + (index + 1) + ": '" + Abbreviation.middle(text, 80)
-                                + "' is not a valid entry. "
-                                + (text.startsWith(FINDING)
-                                        ? "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
-                                                + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE."
-                                        : "Write flaky, not-simulated or no-verdict, and then a test such as com.acme.CartTest#adds."));
+                throw new BadSettingException(file + ", line " + (index + 1) + ": '" + Abbreviation.middle(text, 80)
+                        + "' is not a valid entry. "
+                        + "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
+                        + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
             }
+        }
+    }
+
+    private static String commentOf(Matcher line) {
+        return Strings.nullToEmpty(line.group("comment"));
+    }
+
+    /**
+     * An old entry has accepted any failure of its category, in every module. A test that is not simulated has never failed the build, so its
+     * entry becomes a comment.
+     */
+    private void migrate(Matcher old) {
+        if (old.group(1).equals("not-simulated")) {
+            comments.add("# " + old.group());
+        } else {
+            FindingId any = FindingId.of(old.group(1), "").withAnyEvidence();
+            entries.put(new AcceptedFinding(old.group(2), any, Set.of(), null), commentOf(old));
         }
     }
 
@@ -121,65 +142,37 @@ public final class AcceptedFile {
     private String text() {
         StringBuilder text = new StringBuilder(HEADER);
         comments.forEach(comment -> text.append(comment).append('\n'));
-        entries.forEach((entry, comment) -> text.append(
-                entry.category() + " " + entry.test() + (comment.isEmpty() ? "" : "  # " + comment) + "\n"));
+        entries.forEach((entry, comment) ->
+                text.append(FINDING + " " + entry + (comment.isEmpty() ? "" : "  # " + comment) + "\n"));
         return text.toString();
     }
 
-    /** Returns a view from which the caller can remove entries. */
-    public Set<Entry> entries() {
-        return entries.keySet();
-    }
-
-    /** An entry that exists keeps its comment. */
-    public void add(Entry entry, String comment) {
-        entries.putIfAbsent(entry, Abbreviation.middle(comment.replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
-    }
-
-    /** Returns whether an entry names a finding, exactly or with an asterisk. */
-    public boolean listsFinding(String test, String scope, FindingId id) {
-        return findings().stream().anyMatch(entry -> entry.isOfTest(test, scope) && entry.names(id));
-    }
-
-    /** Adds a finding without qualifiers. */
-    public void addFinding(String test, String scope, FindingId id, String comment) {
-        addFinding(new AcceptedFinding(test, id, Set.of(), scope), Set.of(), comment);
-    }
-
     /** Returns the accepted findings of all tests. */
-    List<AcceptedFinding> findings() {
-        return entries.keySet().stream()
-                .filter(entry -> entry.category.equals(FINDING))
-                .map(entry -> AcceptedFinding.parse(entry.test))
-                .toList();
+    public List<AcceptedFinding> findings() {
+        return List.copyOf(entries.keySet());
     }
 
     /**
      * Adds a finding, or widens its entry. The result keeps the comments and the qualifiers of that entry and of the imprecise entries that have covered
      * the finding. It has the given comment only if there is no such entry.
      */
-    void addFinding(AcceptedFinding found, Set<AcceptedFinding> imprecise, String comment) {
+    public void addFinding(AcceptedFinding found, Set<AcceptedFinding> imprecise, String comment) {
         AcceptedFinding merged = found;
         Set<String> kept = new LinkedHashSet<>();
-        for (Entry entry : List.copyOf(entries.keySet())) {
-            AcceptedFinding earlier = entry.category.equals(FINDING) ? AcceptedFinding.parse(entry.test) : null;
-            if (earlier != null && (earlier.isFor(found) || imprecise.contains(earlier))) {
+        for (AcceptedFinding earlier : findings()) {
+            if (earlier.isFor(found) || imprecise.contains(earlier)) {
                 merged = merged.widenedBy(earlier);
-                kept.add(earlier.isFor(found) ? entries.remove(entry) : entries.get(entry));
+                kept.add(earlier.isFor(found) ? entries.remove(earlier) : entries.get(earlier));
             }
         }
-        Entry added = new Entry(FINDING, merged.toString());
         if (kept.isEmpty()) {
-            add(added, comment);
-        } else {
-            kept.remove("");
-            entries.put(added, String.join("; ", kept));
+            kept.add(Abbreviation.middle(comment.replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
         }
+        kept.remove("");
+        entries.put(merged, String.join("; ", kept));
     }
 
-    void removeFindings(Set<AcceptedFinding> findings) {
-        entries.keySet()
-                .removeIf(entry ->
-                        entry.category.equals(FINDING) && findings.contains(AcceptedFinding.parse(entry.test)));
+    public void removeFindings(Set<AcceptedFinding> findings) {
+        findings.forEach(entries::remove);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param scope the module and the package of the test, or null for an entry in the format of version 0.6.0. Such an entry applies to every test with
  *     its name, and its ID may be a {@linkplain FindingId#ofWording hash of the wording}.
  */
-record AcceptedFinding(
+public record AcceptedFinding(
         String test,
         FindingId id,
         Set<Qualifier> qualifiers,
@@ -28,7 +28,7 @@ record AcceptedFinding(
     static final String FORMAT = "\\S+\\s+" + FindingId.FORMAT + "(?:\\s+(?:"
             + Joiner.on('|').join(Qualifier.values()) + "|" + SCOPE + "[^\\s#]+))*";
 
-    AcceptedFinding {
+    public AcceptedFinding {
         qualifiers = Sets.immutableEnumSet(qualifiers);
     }
 
@@ -47,17 +47,17 @@ record AcceptedFinding(
     }
 
     /** Returns whether the entry may also accept other bugs than its own, although the team has not requested that with a wildcard. */
-    boolean isImprecise() {
+    public boolean isImprecise() {
         return scope == null && !id.isWildcard();
     }
 
     /** Returns whether this entry applies to a test. An entry without a scope applies to every test with its name. */
-    boolean isOfTest(String name, String scopeOfTest) {
+    public boolean isOfTest(String name, String scopeOfTest) {
         return test.equals(name) && (scope == null || scope.equals(scopeOfTest));
     }
 
     /** Returns whether this entry names a finding, exactly or with an asterisk. */
-    boolean names(FindingId finding) {
+    public boolean names(FindingId finding) {
         return id.equals(finding) || id.equals(finding.withAnyEvidence());
     }
 

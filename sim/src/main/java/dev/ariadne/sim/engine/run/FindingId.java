@@ -15,6 +15,7 @@ import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,7 +32,7 @@ import java.util.stream.Collectors;
  * @param place a hash of the failed check and of its statement, which does not depend on the statement's line number
  * @param evidence a hash of the {@link Evidence}, or an asterisk for any evidence
  */
-public record FindingId(String place, String evidence) {
+public record FindingId(String place, String evidence) implements Serializable {
     public static final Pattern FORMAT = Pattern.compile("[0-9a-f]{6}-(?:[0-9a-f]{4}|\\*)");
 
     /** The knob with which a saved plan names the finding that it shows. */
@@ -49,7 +50,11 @@ public record FindingId(String place, String evidence) {
 
     /** Returns the ID of a finding that belongs to no statement of a test. The subject takes the place of that statement. */
     public static FindingId of(String subject, Evidence evidence) {
-        return new FindingId(hash(subject, 6), hash(evidence.text(), 4));
+        return of(subject, evidence.text());
+    }
+
+    public static FindingId of(String subject, String evidence) {
+        return new FindingId(hash(subject, 6), hash(evidence, 4));
     }
 
     /** Returns the ID that version 0.6.0 gave a failure. It has the same place, but several bugs may share its wording. */
@@ -95,7 +100,7 @@ public record FindingId(String place, String evidence) {
     }
 
     /** Describes a line by its method, by its calls and constants, and by the number of equal lines before it. */
-    private static String statementAt(StackTraceElement frame) {
+    public static String statementAt(StackTraceElement frame) {
         String method = MethodLines.withoutNumbers(frame.getMethodName());
         List<MethodLines.Line> lines = linesOf(frame).stream()
                 .filter(line -> line.number() <= frame.getLineNumber())

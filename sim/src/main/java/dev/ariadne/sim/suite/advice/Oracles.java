@@ -1,7 +1,9 @@
 package dev.ariadne.sim.suite.advice;
 
+import dev.ariadne.sim.agent.bytecode.MethodLines;
 import dev.ariadne.sim.check.ErrorTypes;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.schedule.Step;
 import java.util.ArrayList;
@@ -44,14 +46,11 @@ public final class Oracles {
     /**
      * A suspicious outcome.
      *
-     * @param group is equal for the alarms that probably have one cause. It does not depend on the test or the fault.
+     * @param group is equal for the alarms that probably have one cause. It does not depend on the test, the fault or line numbers.
+     *     It is part of the IDs of findings, so it must not change.
      * @param cause a sentence that names a line of the main code
      */
-    public record Alarm(String group, String cause, String message) {
-        Alarm(String cause, String message) {
-            this(cause, cause, message);
-        }
-    }
+    public record Alarm(String group, String cause, String message) {}
 
     /** @param calm the run without faults */
     public Oracles(ProjectCode code, FaultedRun calm) {
@@ -87,7 +86,8 @@ public final class Oracles {
     private Optional<Alarm> ofHang(List<StackTraceElement> stack, SeedFailure failure) {
         return placeOf(stack)
                 .map(place -> new Alarm(
-                        "The test never returns from " + place + ".",
+                        "hang " + FindingId.statementAt(place),
+                        "The test never returns from " + describe(place) + ".",
                         failure.violation().detail()));
     }
 
@@ -137,12 +137,14 @@ public final class Oracles {
             return Optional.empty();
         }
         // The outermost handler is the one that has not passed the error on.
-        Optional<String> caught = handlers.stream()
-                .max(Comparator.comparingInt(handler -> depthOf(handler, stack)))
-                .map(handler -> "that it catches in " + describe(handler));
-        return caught.or(() -> placeOf(stack).map(place -> "in " + place))
-                .map(where -> new Alarm(
-                        "The main code returns normally after an error " + where + ", and the test then fails.",
+        Optional<StackTraceElement> caught =
+                handlers.stream().max(Comparator.comparingInt(handler -> depthOf(handler, stack)));
+        return caught.or(() -> placeOf(stack))
+                .map(place -> new Alarm(
+                        "hidden error " + FindingId.statementAt(place),
+                        "The main code returns normally after an error "
+                                + (caught.isPresent() ? "that it catches in " : "in ") + describe(place)
+                                + ", and the test then fails.",
                         thrown.toString()));
     }
 
@@ -171,20 +173,22 @@ public final class Oracles {
         } else if (endsThread) {
             // Errors from many lines can escape through the same task.
             StackTraceElement task = frames.get(frames.size() - 1);
-            return Optional.of(
-                    new Alarm("An uncaught exception ends the thread that runs " + methodOf(task) + ".", text));
+            return Optional.of(new Alarm(
+                    "dead thread " + MethodLines.withoutNumbers(task.getClassName() + "." + task.getMethodName()),
+                    "An uncaught exception ends the thread that runs " + methodOf(task) + ".",
+                    text));
         }
         // A broken object throws the same exception from several methods.
         StackTraceElement place = frames.get(0);
         String group = text.equals(type)
-                ? place + " " + type
+                ? FindingId.statementAt(place) + " " + type
                 : place.getClassName() + " " + text.replaceAll("\\S*\\d\\S*", "");
         return Optional.of(new Alarm(
                 group, describe(place) + " throws " + withoutPackage(type) + " instead of the injected error.", text));
     }
 
-    private Optional<String> placeOf(List<StackTraceElement> stack) {
-        return code.mainFrames(stack).stream().findFirst().map(Oracles::describe);
+    private Optional<StackTraceElement> placeOf(List<StackTraceElement> stack) {
+        return code.mainFrames(stack).stream().findFirst();
     }
 
     private static String describe(StackTraceElement frame) {

@@ -84,8 +84,8 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
                 .toList();
     }
 
-    public String headline() {
-        return GenericCheck.WRONG_DATA.title + ": " + subject.text() + " leaves "
-                + mismatch.difference().identity() + ".";
+    /** Returns a sentence that begins in lower case, because it follows a title. */
+    public String description() {
+        return subject.text() + " leaves " + mismatch.difference().identity() + ".";
     }
 }

@@ -18,33 +18,37 @@ import java.util.stream.Stream;
  *
  * @param module the path of the module below the outermost project
  * @param annotatedTests the number of tests that ran in the simulator because of their annotations
- * @param advice the results of {@code -Dsim.all=faults}; empty in the other modes
  * @param differences sentences that say how the tests' containers differed from their images
- * @param requests the results of {@code -Dsim.all=requests}; empty in the other modes
+ * @param triedFaults the name of each injected fault that has had an effect
+ * @param stale the entries of the accepted file that the tests have not needed
  */
 public record JvmResults(
         String module,
+        Search search,
         List<TestResult> tests,
         int annotatedTests,
-        List<Advice> advice,
         List<String> differences,
-        List<RequestResults> requests)
+        List<String> triedFaults,
+        List<Endpoint> endpoints,
+        List<String> stale)
         implements Serializable {
     private static final String EXTENSION = ".results";
-    private static final ObjectInputFilter OWN_CLASSES =
-            ObjectInputFilter.Config.createFilter("dev.ariadne.sim.suite.summary.*;java.lang.*;java.util.*;!*");
+    private static final ObjectInputFilter OWN_CLASSES = ObjectInputFilter.Config.createFilter(
+            "dev.ariadne.sim.suite.summary.*;dev.ariadne.sim.engine.run.FindingId;java.lang.*;java.util.*;!*");
+
+    /** The search of which the build must perform at least a part. */
+    public enum Search {
+        NONE,
+        FAULTS,
+        REQUESTS
+    }
 
     public JvmResults {
         tests = List.copyOf(tests);
-        advice = List.copyOf(advice);
         differences = List.copyOf(differences);
-        requests = List.copyOf(requests);
-    }
-
-    /** Creates the results of a mode that checks no requests. */
-    public JvmResults(
-            String module, List<TestResult> tests, int annotatedTests, List<Advice> advice, List<String> differences) {
-        this(module, tests, annotatedTests, advice, differences, List.of());
+        triedFaults = List.copyOf(triedFaults);
+        endpoints = List.copyOf(endpoints);
+        stale = List.copyOf(stale);
     }
 
     public void saveIn(Path folder) {
@@ -79,9 +83,5 @@ public record JvmResults(
             throw new IllegalStateException("The tests ran with another version of Ariadne than the build tool.", e);
         }
         return all;
-    }
-
-    public boolean hasSimulated() {
-        return annotatedTests > 0 || tests.stream().anyMatch(TestResult::isSimulated);
     }
 }

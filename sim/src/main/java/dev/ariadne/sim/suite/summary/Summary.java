@@ -1,227 +1,255 @@
 package dev.ariadne.sim.suite.summary;
 
-import dev.ariadne.sim.story.JsonText;
-import dev.ariadne.sim.suite.summary.AcceptedTests.Stale;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.suite.summary.JvmResults.Search;
+import dev.ariadne.sim.suite.summary.TestResult.Status;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Counts and ranks the results of test JVMs, and formats them as text and as JSON. */
+/** Merges and ranks the results of test JVMs, and formats them as text. */
 final class Summary {
-    static final String STALE_HEADING = "Stale entries in " + AcceptedTests.FILE;
-    static final String DIFFERENCES_HEADING = "Containers that differ from their images";
+    static final String STALE_HEADING = "Entries of " + AcceptedFile.NAME + " that no run has needed";
 
-    /** The text lists at most this many tests under each heading. The page and the JSON list all. */
-    static final int LISTED_MAX = 20;
+    /** The text has at most this many items in each list. The page and the JSON list all. */
+    private static final int LISTED_MAX = 20;
 
-    /** Increase it only if a member is removed or changes its meaning. */
-    private static final int VERSION = 1;
+    /** The text names at most this many tests or endpoints for each reason that they are not checked. */
+    private static final int NAMED_MAX = 5;
 
-    /** @param module empty if the summary has only one module */
-    record Entry(String module, TestResult result) {
-        String title() {
-            return (module.isEmpty() ? "" : module + ": ") + result.name();
+    /** A finding, with the test that has shown it. */
+    record Entry(String module, TestResult test, SuiteFinding finding) {
+        /** Several JVMs of a module can reach the same finding of the main code. */
+        private List<Object> identity() {
+            return List.of(module, finding.owner(), Objects.requireNonNullElse(finding.id(), finding));
         }
 
-        String frequency() {
-            return result.outcome().isFlaky()
-                    ? " (" + number(result.failedRuns()) + " of " + Quantities.count(result.runs(), "run") + ")"
-                    : "";
+        private double failureRate() {
+            return (double) test.failedRuns() / Math.max(1, test.runs());
         }
     }
 
-    final List<Stale> stale;
-    final AdviceSummary advice;
-    final RequestSummary requests;
-    private final List<JvmResults> jvms;
-    private final List<Entry> entries = new ArrayList<>();
+    record Place(String module, String name) {}
 
-    Summary(List<JvmResults> jvms, List<Stale> stale) {
+    final List<JvmResults> jvms;
+
+    /** The findings that fail the build. Within a kind, the test that fails most often is first. */
+    final List<Entry> findings;
+
+    final List<Entry> accepted;
+    final Map<Place, Endpoint> endpoints =
+            new TreeMap<>(Comparator.comparing(Place::module).thenComparing(Place::name));
+
+    /** The tests and the endpoints that a pass does not cover, by the reasons. A reason may concern the whole build, and then has no names. */
+    final Map<String, Set<String>> notChecked = new LinkedHashMap<>();
+
+    private final boolean hasModules;
+
+    Summary(List<JvmResults> jvms) {
         this.jvms = jvms;
-        this.stale = stale;
-        advice = new AdviceSummary(jvms);
-        requests = new RequestSummary(jvms);
-        boolean hasModules = jvms.stream().map(JvmResults::module).distinct().count() > 1;
-        jvms.forEach(jvm -> jvm.tests().forEach(test -> entries.add(new Entry(hasModules ? jvm.module() : "", test))));
+        hasModules = jvms.stream().map(JvmResults::module).distinct().count() > 1;
+        findings = ranked(TestResult::findings);
+        accepted = ranked(TestResult::accepted);
+        for (JvmResults jvm : jvms) {
+            for (Endpoint endpoint : jvm.endpoints()) {
+                endpoints.merge(
+                        new Place(jvm.module(), endpoint.name()), endpoint, BinaryOperator.maxBy(Endpoint.PROGRESS));
+            }
+        }
+        endpoints.forEach((place, endpoint) -> addNotChecked(place, endpoint.notChecked()));
+        for (JvmResults jvm : jvms) {
+            jvm.differences().forEach(sentence -> notChecked.put(sentence, Set.of()));
+            jvm.tests().forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
+        }
     }
 
-    static String number(long number) {
+    private List<Entry> ranked(Function<TestResult, List<SuiteFinding>> selector) {
+        Map<List<Object>, Entry> distinct = new LinkedHashMap<>();
+        for (JvmResults jvm : jvms) {
+            for (TestResult test : jvm.tests()) {
+                for (SuiteFinding finding : selector.apply(test)) {
+                    Entry entry = new Entry(jvm.module(), test, finding);
+                    distinct.putIfAbsent(entry.identity(), entry);
+                }
+            }
+        }
+        return distinct.values().stream()
+                .sorted(Comparator.comparing((Entry entry) -> entry.finding.kind())
+                        .thenComparingDouble(entry -> -entry.failureRate()))
+                .toList();
+    }
+
+    private void addNotChecked(Place place, List<String> reasons) {
+        reasons.forEach(reason ->
+                notChecked.computeIfAbsent(reason, any -> new LinkedHashSet<>()).add(nameOf(place)));
+    }
+
+    private String nameOf(Place place) {
+        return (hasModules ? place.module + ": " : "") + place.name;
+    }
+
+    private static String number(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    private long count(Predicate<TestResult> condition) {
-        return entries.stream().map(Entry::result).filter(condition).count();
+    private Stream<TestResult> tests() {
+        return jvms.stream().flatMap(jvm -> jvm.tests().stream());
+    }
+
+    long count(Status status) {
+        return tests().filter(test -> test.status() == status).count();
+    }
+
+    private long countPassed(Status status) {
+        return tests().filter(test -> test.status() == status && test.hasPassed())
+                .count();
+    }
+
+    private long annotatedTests() {
+        return jvms.stream().mapToLong(JvmResults::annotatedTests).sum();
+    }
+
+    private boolean has(Search search) {
+        return jvms.stream().anyMatch(jvm -> jvm.search() == search);
+    }
+
+    /** Counts the injected faults by their names. */
+    Multiset<String> triedFaults() {
+        return jvms.stream()
+                .flatMap(jvm -> jvm.triedFaults().stream())
+                .collect(Collectors.toCollection(TreeMultiset::create));
+    }
+
+    /** Returns the sentences that fail a build which has checked nothing, or an empty string. */
+    String lack() {
+        if (has(Search.REQUESTS) && endpoints.isEmpty()) {
+            return "Ariadne found no write endpoint, so this build has checked nothing. "
+                    + (tests().allMatch(test -> test.status() == Status.SKIPPED
+                                    || (test.status() == Status.SIMULATED && test.hasPassed()))
+                            ? "If your build excludes some tests, select them with -Dtest or their profile."
+                            : "Make the tests pass on a machine, where a database must be embedded or in a container.")
+                    + " This mode needs tests without @SimTest and @OnMachine that start an application context with Spring MVC 6 or later."
+                    + " Without Ariadne's plugin or script, it also needs the test dependency ariadne-sim-requests.";
+        } else if (count(Status.SIMULATED) + annotatedTests() == 0) {
+            return "Ariadne simulated no test, so this build has checked nothing in the simulator.";
+        } else if (has(Search.REQUESTS) && checkedEndpoints().isEmpty()) {
+            return "Ariadne checked no write endpoint, so this build does not pass.";
+        } else if (has(Search.FAULTS) && triedFaults().isEmpty()) {
+            return "Ariadne injected no fault, so this build has not checked the handling of errors.";
+        }
+        return "";
     }
 
     private static String optional(String label, long count) {
         return count == 0 ? "" : " " + label + ": " + number(count) + ".";
     }
 
-    long failures() {
-        return count(TestResult::failsBuild);
-    }
-
-    boolean hasSimulated() {
-        return jvms.stream().anyMatch(JvmResults::hasSimulated);
-    }
-
-    /** Returns the sentence that fails a build which has checked nothing, or an empty string. */
-    String lack() {
-        if (!hasSimulated()) {
-            return BuildReport.NOTHING_SIMULATED;
-        }
-        return requests.hasCheckedNothing() ? RequestResults.NOTHING_CHECKED : "";
-    }
-
-    String counts() {
-        long simulated = count(TestResult::isSimulated);
-        long passed = count(result -> result.outcome() == Outcome.PASSED);
-        return "Ariadne simulated " + number(simulated) + " of " + Quantities.count(entries.size(), "test") + ": "
+    /** Returns a paragraph about the tests, and one about each search. */
+    List<String> totals() {
+        long simulated = count(Status.SIMULATED);
+        long passed = countPassed(Status.SIMULATED);
+        List<String> totals = new ArrayList<>();
+        totals.add("Ariadne simulated " + number(simulated) + " of " + Quantities.count(tests().count(), "test") + ": "
                 + number(passed) + " passed, and " + number(simulated - passed) + " failed."
-                + optional("Passed on a plain JVM", count(result -> result.outcome() == Outcome.NOT_SIMULATED))
-                + optional(
-                        "Failed on a plain JVM",
-                        count(result -> result.outcome() == Outcome.FAILED && !result.isSimulated()))
-                + optional("No verdict", count(result -> result.outcome() == Outcome.NO_VERDICT))
-                + optional("Disabled or aborted", count(result -> result.outcome() == Outcome.SKIPPED))
-                + optional("Accepted", count(TestResult::isAccepted))
-                + optional(
-                        "Further tests with @SimTest or @OnMachine",
-                        jvms.stream().mapToLong(JvmResults::annotatedTests).sum())
-                + " Runs: "
-                + number(entries.stream()
-                        .mapToLong(entry -> entry.result().runs())
-                        .sum()) + ".";
-    }
-
-    /** Returns the sentences that say which failures of an ordinary build this build can miss, or nothing if a plain JVM has checked every test. */
-    Optional<String> gaps() {
-        List<String> parts = new ArrayList<>();
-        for (PlainRun kind : PlainRun.values()) {
-            long tests = count(result -> result.plainRun() == kind);
-            if (tests > 0 && !kind.description.isEmpty()) {
-                parts.add(Quantities.count(tests, "test") + " " + kind.description);
-            }
+                + optional("Passed on a plain JVM", countPassed(Status.NOT_SIMULATED))
+                + optional("Failed on a plain JVM", count(Status.NOT_SIMULATED) - countPassed(Status.NOT_SIMULATED))
+                + optional("No verdict", count(Status.NO_VERDICT))
+                + optional("Disabled or aborted", count(Status.SKIPPED))
+                + optional("Further tests with @SimTest or @OnMachine", annotatedTests())
+                + " Runs: " + number(tests().mapToLong(TestResult::runs).sum()) + "."
+                + optional("Findings", findings.size())
+                + optional("Accepted findings", accepted.size()));
+        Multiset<String> faults = triedFaults();
+        if (!faults.isEmpty()) {
+            totals.add("Ariadne injected " + Quantities.count(faults.size(), "fault")
+                    + faults.entrySet().stream()
+                            .map(each -> each.getElement() + ": " + number(each.getCount()))
+                            .collect(Collectors.joining(", ", " (", ").")));
         }
-        return parts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "Not checked on a plain JVM: " + String.join(", ", parts)
-                                + ". A machine can miss data races, slow code, leaks, and dependence on the charset or on the order of files.");
+        if (!endpoints.isEmpty()) {
+            totals.add("Ariadne checked " + checkedEndpoints().size() + " of "
+                    + Quantities.count(endpoints.size(), "write endpoint") + ".");
+        }
+        if (!lack().isEmpty()) {
+            totals.add(lack());
+        }
+        return totals;
     }
 
-    /** Groups the entries that have a problem or a warning, unless they are accepted. Within a group, the test that fails most often is first. */
-    Map<Outcome, List<Entry>> ranked() {
-        return entries.stream()
-                .filter(entry -> !entry.result().outcome().heading.isEmpty()
-                        && !entry.result().isAccepted())
-                .filter(entry -> entry.result().outcome() != Outcome.PASSED
-                        || !entry.result().replay().isEmpty())
-                .sorted(Comparator.comparingDouble(
-                        entry -> -(double) entry.result().failedRuns()
-                                / Math.max(1, entry.result().runs())))
-                .collect(Collectors.groupingBy(entry -> entry.result().outcome(), TreeMap::new, Collectors.toList()));
+    String headlineOf(Entry entry) {
+        return entry.finding.headline()
+                + (entry.finding.kind().isFlaky()
+                        ? " (" + number(entry.test.failedRuns()) + " of " + Quantities.count(entry.test.runs(), "run")
+                                + ")"
+                        : "")
+                + (hasModules ? " [" + entry.module + "]" : "");
     }
 
-    List<Entry> accepted() {
-        return entries.stream().filter(entry -> entry.result().isAccepted()).toList();
-    }
-
-    List<String> differences() {
-        return jvms.stream()
-                .flatMap(jvm -> jvm.differences().stream())
-                .distinct()
-                .sorted()
+    List<String> checkedEndpoints() {
+        return endpoints.entrySet().stream()
+                .filter(each -> each.getValue().isChecked())
+                .map(each -> nameOf(each.getKey()) + " (" + each.getValue().coverage() + ")")
                 .toList();
     }
 
+    List<String> notCheckedItems(int namedMax) {
+        List<String> items = new ArrayList<>();
+        notChecked.forEach((reason, names) -> items.add(String.join(", ", Iterables.limit(names, namedMax))
+                + (names.size() > namedMax ? " and " + number(names.size() - namedMax) + " more" : "")
+                + (names.isEmpty() ? "" : ": ")
+                + reason));
+        return items;
+    }
+
+    List<String> stale() {
+        return jvms.stream().flatMap(jvm -> jvm.stale().stream()).distinct().toList();
+    }
+
     String text() {
-        StringBuilder text = new StringBuilder(counts() + "\n");
-        gaps().ifPresent(sentences -> text.append(sentences + "\n"));
-        ranked().forEach((outcome, group) -> {
-            text.append(outcome.heading + "\n");
-            for (Entry entry : group.subList(0, Math.min(group.size(), LISTED_MAX))) {
-                TestResult result = entry.result();
-                text.append("  " + entry.title() + entry.frequency() + "\n    " + result.reason() + "\n");
-                text.append(result.message().isEmpty() ? "" : "    " + result.message() + "\n");
-                text.append(result.replay().isEmpty() ? "" : "    Replay: " + result.replay() + "\n");
-                result.otherCauses()
-                        .forEach(other -> text.append(
-                                "    Another cause: " + other.reason() + "\n    Replay: " + other.replay() + "\n"));
-            }
-            text.append(
-                    group.size() > LISTED_MAX
-                            ? "  The page lists " + number(group.size() - LISTED_MAX) + " more.\n"
-                            : "");
-        });
-        text.append(stale.isEmpty() ? "" : STALE_HEADING + "\n");
-        stale.forEach(
-                entry -> text.append("  " + entry.category() + " " + entry.test() + "\n    " + entry.reason() + "\n"));
-        text.append(differences().isEmpty() ? "" : DIFFERENCES_HEADING + "\n");
-        differences().forEach(sentence -> text.append("  " + sentence + "\n"));
-        return text + advice.text() + requests.text();
+        List<String> lines = new ArrayList<>(totals());
+        for (Entry entry : Iterables.limit(findings, LISTED_MAX)) {
+            lines.addAll(List.of("", headlineOf(entry)));
+            entry.finding.lines().stream().skip(1).forEach(lines::add);
+        }
+        addRemainder(lines, findings);
+        if (!findings.isEmpty()) {
+            lines.add("");
+        }
+        addList(lines, "Checked", checkedEndpoints());
+        addList(lines, "Not checked", notCheckedItems(NAMED_MAX));
+        addList(lines, STALE_HEADING, stale());
+        if (findings.stream().anyMatch(entry -> entry.finding.id() != null)) {
+            lines.add("To postpone the findings that have an ID, run the build with -Dsim.accept (SIM_ACCEPT=true).");
+        }
+        return String.join("\n", lines) + "\n";
     }
 
-    String json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("format", "ariadne-summary");
-        json.put("version", VERSION);
-        json.put("status", failures() == 0 && lack().isEmpty() ? "passed" : "failed");
-        json.put("simulated", count(TestResult::isSimulated));
-        json.put("failures", failures());
-        json.put(
-                "tests",
-                jvms.stream()
-                        .flatMap(jvm -> jvm.tests().stream().map(test -> json(jvm.module(), test)))
-                        .toList());
-        json.put(
-                "stale",
-                stale.stream()
-                        .map(entry -> new TreeMap<>(
-                                Map.of("category", entry.category(), "test", entry.test(), "reason", entry.reason())))
-                        .toList());
-        json.put("differences", differences());
-        if (advice.isPresent()) {
-            json.put("advice", advice.json());
+    private static void addList(List<String> lines, String heading, List<String> items) {
+        if (!items.isEmpty()) {
+            lines.add(heading + ":");
+            items.stream().limit(LISTED_MAX).forEach(item -> lines.add("  - " + item));
+            addRemainder(lines, items);
         }
-        if (requests.isPresent()) {
-            json.put("requests", requests.json());
-        }
-        return JsonText.indented(json);
     }
 
-    private static Map<String, Object> json(String module, TestResult result) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("module", module);
-        json.put("test", result.key());
-        json.put("outcome", result.outcome().label());
-        json.put("simulated", result.isSimulated());
-        json.put("accepted", result.isAccepted());
-        json.put("runs", result.runs());
-        json.put("failedRuns", result.failedRuns());
-        json.put("reason", result.reason());
-        json.put("message", result.message());
-        json.put("replay", result.replay());
-        json.put("page", result.page());
-        json.put("plainJvm", result.plainRun().label());
-        if (!result.otherCauses().isEmpty()) {
-            json.put(
-                    "otherCauses",
-                    result.otherCauses().stream()
-                            .map(other -> new TreeMap<>(Map.of("reason", other.reason(), "replay", other.replay())))
-                            .toList());
+    private static void addRemainder(List<String> lines, List<?> all) {
+        if (all.size() > LISTED_MAX) {
+            lines.add("  The page lists " + number(all.size() - LISTED_MAX) + " more.");
         }
-        json.entrySet()
-                .removeIf(member ->
-                        member.getValue().equals("") && !member.getKey().equals("module"));
-        return json;
     }
 }

@@ -4,40 +4,42 @@ import java.io.Serializable;
 import java.util.List;
 
 /**
- * The verdict on one test, as the summary shows it.
+ * The result of one test, as the summary shows it.
  *
- * @param key the test's class with its package, and its method; see {@link AcceptedTests}
+ * @param key the test's class with its package, and its method
  * @param name the short name of the test
- * @param isSimulated whether a machine has run the test to its end, or to its failure
- * @param reason the explanation of the outcome; empty if the test passed without a warning
- * @param message the message of the failure, or an empty string
- * @param replay the command that repeats the failure, or an empty string
- * @param page the absolute path of the failing run's page, or an empty string
- * @param otherCauses the further reasons for which the test has failed in a search
+ * @param findings the findings that fail the build
+ * @param accepted the findings that the team has accepted
+ * @param notChecked a sentence for each part of the test's examination that has not happened
  */
 public record TestResult(
         String key,
         String name,
-        Outcome outcome,
-        boolean isSimulated,
-        boolean isAccepted,
+        Status status,
         long runs,
         long failedRuns,
-        String reason,
-        String message,
-        String replay,
-        String page,
-        PlainRun plainRun,
-        List<Cause> otherCauses)
+        List<SuiteFinding> findings,
+        List<SuiteFinding> accepted,
+        List<String> notChecked)
         implements Serializable {
-    /** A reason for a failure, and the command that repeats that failure. */
-    public record Cause(String reason, String replay) implements Serializable {}
-
-    public TestResult {
-        otherCauses = List.copyOf(otherCauses);
+    /** Where a test has run to its end, or to its failure. */
+    public enum Status {
+        SIMULATED,
+        /** The simulation cannot decide, so a plain JVM has done so. */
+        NOT_SIMULATED,
+        NO_VERDICT,
+        SKIPPED
     }
 
-    public boolean failsBuild() {
-        return outcome.isFailure() && !isAccepted;
+    public TestResult {
+        findings = List.copyOf(findings);
+        accepted = List.copyOf(accepted);
+        notChecked = List.copyOf(notChecked);
+    }
+
+    /** A test that has only led to an accepted finding of the main code has passed. */
+    boolean hasPassed() {
+        return findings.isEmpty()
+                && accepted.stream().allMatch(each -> each.kind().isOfMainCode());
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Collects the results of {@code -Dsim.all} from all test JVMs of a build, and writes the summary and the file of accepted tests. The Maven plugin
+ * Collects the results of {@code -Dsim.all} from all test JVMs of a build, and writes the summary. The Maven plugin
  * and the Gradle script also use this package, so it does not depend on JUnit.
  */
 @Internal

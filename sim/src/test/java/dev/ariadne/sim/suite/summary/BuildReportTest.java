@@ -1,21 +1,20 @@
 package dev.ariadne.sim.suite.summary;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.suite.summary.JvmResults.Search;
+import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
+import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,159 +23,133 @@ class BuildReportTest {
     Path top;
 
     @Test
-    void modules_and_forks_get_one_summary() throws IOException {
-        save("core", result("a.ATest#x", Outcome.PASSED));
-        save("core", result("a.BTest#y", Outcome.RACE));
-        save("web", result("b.CTest#z", Outcome.NOT_SIMULATED));
+    void modules_and_forks_get_one_list_of_findings() throws IOException {
+        save("core", Search.NONE, List.of(), result("a.ATest#x", FindingKind.FAULT));
+        save("core", Search.NONE, List.of(), result("a.BTest#y", FindingKind.RACE, FindingKind.FAULT));
+        save(
+                "web",
+                Search.NONE,
+                List.of(),
+                new TestResult(
+                        "b.CTest#z",
+                        "CTest.z",
+                        Status.NOT_SIMULATED,
+                        1,
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of("It escapes.")));
 
-        BuildReport.Ending ending = finish(Map.of("sim.results", "out"));
+        BuildReport report = finish(Map.of("sim.results", "out"));
 
-        assertThat(ending.hasFailures()).isTrue();
-        assertThat(ending.text())
-                .containsSubsequence(
-                        "Ariadne simulated 2 of 3 tests: 1 passed, and 1 failed. Passed on a plain JVM: 1.",
-                        "Races",
-                        "core: a.BTest#y",
-                        "Replay: mvn <test>",
-                        "-Dsim.accept");
-        assertThat(top.resolve("target/sim/summary.html")).content().contains("<code>mvn &lt;test&gt;</code>");
+        assertThat(report.hasFailures()).isTrue();
+        assertThat(report.text().replaceAll("from a.\\w+#\\w", "from TEST")).isEqualTo("""
+                Ariadne simulated 2 of 3 tests: 0 passed, and 2 failed. Passed on a plain JVM: 1. Runs: 9. Findings: 2.
+
+                Race: the subject (1 of 4 runs) [core]
+                  the reason
+                  Finding 3fa2c1-9b0e, from TEST
+                  Replay: mvn <test>
+
+                Error handling: the subject [core]
+                  the reason
+                  Finding 3fa2c1-9b0e, from TEST
+                  Replay: mvn <test>
+
+                Not checked:
+                  - db:1 ignores <X>.
+                  - web: CTest.z: It escapes.
+                To postpone the findings that have an ID, run the build with -Dsim.accept (SIM_ACCEPT=true).
+                Page: target/sim/summary.html""");
+        assertThat(top.resolve("target/sim/summary.html"))
+                .content()
+                .contains("<code>mvn &lt;test&gt;</code>")
+                .containsOnlyOnce("db:1 ignores &lt;X&gt;.");
         assertThat(top.resolve("web/target/sim/summary.txt")).content().startsWith("Ariadne simulated 0 of 1 test");
         JsonNode json =
                 new ObjectMapper().readTree(top.resolve("out/summary.json").toFile());
         assertThat(json.get("status").asText()).isEqualTo("failed");
-        assertThat(json.findValuesAsText("outcome")).containsExactlyInAnyOrder("passed", "race", "not-simulated");
+        assertThat(json.get("findings").findValuesAsText("kind")).containsExactly("race", "fault");
+        assertThat(json.get("notChecked").findValuesAsText("reason"))
+                .containsExactly("db:1 ignores <X>.", "It escapes.");
+    }
+
+    @Test
+    void list_of_what_is_not_checked_does_not_fail_the_build() {
+        save("", Search.NONE, List.of(), result("a.ATest#x"));
+
+        assertThat(finish(Map.of()))
+                .extracting(BuildReport::hasFailures, BuildReport::lack)
+                .containsExactly(false, "");
     }
 
     @Test
     void build_without_results_has_simulated_nothing() {
-        assertThat(finish(Map.of()).hasSimulated()).isFalse();
+        assertThat(finish(Map.of()).lack()).startsWith("Ariadne simulated no test");
     }
 
     @Test
-    void accepting_keeps_comments_and_the_entries_that_may_still_be_needed() throws IOException {
-        Path file = Files.writeString(top.resolve(AcceptedTests.FILE), """
-                # Ticket 7
-                flaky a.ATest#rare  # found by a hunt
-                not-simulated a.ATest#now_simulated
-                no-verdict a.Gone#test
-                """);
+    void search_that_has_checked_nothing_fails() {
+        save("", Search.FAULTS, List.of(), result("a.ATest#x"));
+        assertThat(finish(Map.of()).lack()).startsWith("Ariadne injected no fault");
+
         save(
                 "",
-                result("a.ATest#rare", Outcome.PASSED),
-                result("a.ATest#now_simulated", Outcome.PASSED),
-                result("a.ATest#new", Outcome.ORDER),
-                result("a.ATest#broken", Outcome.FAILED));
-
-        assertThat(finish(Map.of("sim.accept", "")).text())
-                .containsSubsequence(
-                        "flaky a.ATest#rare",
-                        "It passed all its runs",
-                        "no-verdict a.Gone#test",
-                        "No test with this name ran",
-                        "Added 1 test");
-        assertThat(Files.readAllLines(file))
-                .endsWith(
-                        "# Ticket 7",
-                        "flaky a.ATest#new  # the reason",
-                        "flaky a.ATest#rare  # found by a hunt",
-                        "no-verdict a.Gone#test");
+                Search.REQUESTS,
+                List.of(new Endpoint("POST /a", 0, 0, 0, List.of(Endpoint.NOT_CALLED))),
+                result("a.ATest#x"));
+        assertThat(finish(Map.of()).lack()).startsWith("Ariadne checked no write endpoint");
     }
 
     @Test
-    void entry_with_an_asterisk_covers_the_methods_of_its_class() throws IOException {
-        Files.writeString(top.resolve(AcceptedTests.FILE), "flaky a.ATest#*");
-        assertThat(new AcceptedTests(top).accepts("a.ATest#x", Outcome.RACE)).isTrue();
-        assertThat(new AcceptedTests(top).accepts("a.BTest#x", Outcome.RACE)).isFalse();
-        List<TestResult> results = List.of(result("a.ATest#w", Outcome.PASSED), result("a.ATest#x", Outcome.RACE));
-        assertThat(new AcceptedTests(top).stale(results, true)).isEmpty();
-        assertThat(new AcceptedTests(top).stale(results.subList(0, 1), true)).hasSize(1);
-    }
-
-    @Test
-    void file_is_read_as_editors_on_windows_save_it() throws IOException {
-        String text = "flaky\ta.ATest#x \r\n\r\nno-verdict a.ATest#y\r\n";
-        for (byte[] bytes : List.of(("\ufeff" + text).getBytes(UTF_8), text.getBytes(UTF_16))) {
-            Files.write(top.resolve(AcceptedTests.FILE), bytes);
-            AcceptedTests accepted = new AcceptedTests(top);
-            assertThat(accepted.accepts("a.ATest#x", Outcome.RACE)).isTrue();
-            assertThat(accepted.accepts("a.ATest#y", Outcome.NO_VERDICT)).isTrue();
-            assertThat(accepted.accepts("a.ATest#x", Outcome.FAILED)).isFalse();
-        }
-    }
-
-    @Test
-    void rewriting_keeps_the_comments_of_a_file_with_byte_order_marks() throws IOException {
-        Path file = top.resolve(AcceptedTests.FILE);
-        Files.writeString(file, "# Zürich\r\n\ufeffflaky a.ATest#x  # café\r\n", UTF_16);
-        AcceptedFile.update(top, contents -> {});
-        assertThat(Files.readString(file)).endsWith("\n# Zürich\nflaky a.ATest#x  # café\n");
-    }
-
-    @Test
-    void file_with_malformed_bytes_opens_but_is_not_rewritten() throws IOException {
-        byte[] bytes = "\nflaky a.ATest#x  # café\n".getBytes(ISO_8859_1);
-        Path file = Files.write(top.resolve(AcceptedTests.FILE), bytes);
-        assertThat(new AcceptedFile(top).entries()).hasSize(1);
-        assertThatThrownBy(() -> AcceptedFile.update(top, contents -> {}))
-                .hasMessage("Cannot update " + file + ": line 2: the text is not valid UTF-8; save the file as UTF-8");
-        assertThat(file).hasBinaryContent(bytes);
-    }
-
-    @Test
-    void malformed_line_is_rejected_with_its_number() throws IOException {
-        Files.writeString(top.resolve(AcceptedTests.FILE), "\nflakey a.ATest#x\n");
-        assertThatThrownBy(() -> new AcceptedTests(top))
-                .hasMessageContaining("ariadne-accepted.txt, line 2: 'flakey a.ATest#x' is not a valid entry");
-    }
-
-    @Test
-    void difference_of_a_container_is_listed_once_and_does_not_fail_the_build() throws IOException {
-        for (String module : List.of("a", "b")) {
-            new JvmResults(
-                            module,
-                            List.of(result("a.ATest#x", Outcome.PASSED)),
-                            0,
-                            List.of(),
-                            List.of("db:1 ignores <X>."))
-                    .saveIn(top.resolve("results"));
-        }
-
-        BuildReport.Ending ending = finish(Map.of());
-
-        assertThat(ending.hasFailures()).isFalse();
-        assertThat(ending.text())
-                .containsOnlyOnce("Containers that differ from their images\n  db:1 ignores <X>.\nPage");
-        assertThat(top.resolve("target/sim/summary.html")).content().containsOnlyOnce("db:1 ignores &lt;X&gt;.");
-        assertThat(top.resolve("target/sim/summary.json")).content().containsOnlyOnce("db:1 ignores");
-    }
-
-    private static TestResult result(String key, Outcome outcome) {
-        return new TestResult(
-                key,
-                key,
-                outcome,
-                outcome != Outcome.NOT_SIMULATED,
-                false,
-                4,
-                1,
-                "the reason",
+    void endpoint_is_checked_if_one_fork_has_checked_it() {
+        save("", Search.REQUESTS, List.of(new Endpoint("POST /a", 1, 1, 3, List.of())), result("a.ATest#x"));
+        save(
                 "",
-                "mvn <test>",
-                "",
-                PlainRun.DONE,
-                List.of());
+                Search.REQUESTS,
+                List.of(new Endpoint("POST /a", 0, 0, 0, List.of(Endpoint.NOT_CALLED))),
+                result("a.BTest#x"));
+
+        BuildReport report = finish(Map.of());
+
+        assertThat(report.lack()).isEmpty();
+        assertThat(report.text())
+                .contains("Checked:\n  - POST /a (1 of 1 call, 3 experiments)")
+                .doesNotContain(Endpoint.NOT_CALLED);
     }
 
-    private void save(String module, TestResult... results) {
-        new JvmResults(module, List.of(results), 0, List.of(), List.of()).saveIn(top.resolve("results"));
+    private static TestResult result(String key, FindingKind... kinds) {
+        List<SuiteFinding> findings = Stream.of(kinds)
+                .map(kind -> new SuiteFinding(
+                        kind,
+                        new FindingId("3fa2c1", "9b0e"),
+                        key,
+                        "the subject",
+                        List.of("the reason"),
+                        "",
+                        Reproduction.of("mvn <test>")))
+                .toList();
+        return new TestResult(key, key, Status.SIMULATED, 4, 1, findings, List.of(), List.of());
     }
 
-    private BuildReport.Ending finish(Map<String, String> options) {
+    private void save(String module, Search search, List<Endpoint> endpoints, TestResult result) {
+        new JvmResults(
+                        module,
+                        search,
+                        List.of(result),
+                        0,
+                        List.of("db:1 ignores <X>."),
+                        List.of(),
+                        endpoints,
+                        List.of())
+                .saveIn(top.resolve("results"));
+    }
+
+    private BuildReport finish(Map<String, String> options) {
         return BuildReport.finish(
                 top.resolve("results"),
                 top,
                 top.resolve("target/sim"),
-                true,
                 new Options(name -> Optional.ofNullable(options.get(name))));
     }
 }
