@@ -125,20 +125,21 @@ final class Detector {
         return site;
     }
 
-    /** Reports the first race between two sites, and the first one whose earlier access has its stack. */
-    void report(Shadow.Access earlier, ThreadClock thread, SiteState site) {
+    /** Reports the first race between two sites, and a later one only if it adds a structural change or the stack of the earlier access. */
+    void report(Shadow.Access earlier, ThreadClock thread, SiteState site, boolean isStructural) {
         SiteState other = earlier.site();
         boolean isExact = earlier.stack() != null;
-        Boolean wasExact = site.reported.get(other);
-        if (wasExact == null || (isExact && !wasExact)) {
-            site.reported.put(other, isExact);
+        int rank = (isStructural ? 2 : 0) + (isExact ? 1 : 0);
+        if (rank > site.reported.getOrDefault(other, -1)) {
+            site.reported.put(other, rank);
             other.wantedStacks = isExact ? other.wantedStacks : STACKS_AFTER_RACE;
             Throwable stack = Objects.requireNonNull(isExact ? earlier.stack() : other.latestStack);
             listener.accept(new Race(
                     site.unsafeType,
                     Race.Side.of(other, earlier.thread(), stack),
                     Race.Side.of(site, thread, new Throwable()),
-                    isExact));
+                    isExact,
+                    isStructural));
         }
     }
 }

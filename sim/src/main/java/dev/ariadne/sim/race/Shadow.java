@@ -29,7 +29,7 @@ final class Shadow extends WeakReference<Object> {
         @Nullable
         Access write;
 
-        /** The reads since that write, without those that precede another one. */
+        /** The reads since that write, without those that precede another one. A call that keeps the structure of a collection counts as a read. */
         final List<Access> reads = new ArrayList<>();
 
         Variable(int key) {

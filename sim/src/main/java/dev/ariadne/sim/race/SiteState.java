@@ -10,8 +10,8 @@ final class SiteState {
     final CheckedSite code;
     int passes;
 
-    /** The sites that have raced with this one, each with whether its report has exact stacks. */
-    final Map<SiteState, Boolean> reported = new LinkedHashMap<>();
+    /** The sites that have raced with this one, each with the rank of its most informative report. */
+    final Map<SiteState, Integer> reported = new LinkedHashMap<>();
 
     /** The number of further passes that record their stacks. */
     int wantedStacks = 1;

@@ -2,7 +2,10 @@ package dev.ariadne.sim.race;
 
 import dev.ariadne.sim.agent.CheckedSite;
 import dev.ariadne.sim.hook.RaceHooks;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +29,13 @@ public final class ThreadClock implements RaceHooks.Listener {
     private int slot = NO_SLOT;
     private boolean hasUnreleasedAccess;
 
+    /** The latest call of each site that may still change the structure of its collection. */
+    private final Map<Integer, OpenCall> openCalls = new HashMap<>();
+
     private int initializers;
     private boolean readsOptimistically;
+
+    private record OpenCall(Shadow collection, Shadow.Variable variable, Shadow.Access start, OptionalLong structure) {}
 
     ThreadClock(Detector detector, Object process, String name, boolean runsTestCode) {
         this.detector = detector;
@@ -46,7 +54,8 @@ public final class ThreadClock implements RaceHooks.Listener {
         switch (event) {
             case ACQUIRE -> acquire(target, key);
             case RELEASE -> release(target, key);
-            case ACCESS -> access(target == null ? process : target, key, detector.site(site));
+            case ACCESS -> access(target == null ? process : target, key, site);
+            case RETURN -> endCall(openCalls.remove(site));
             case SEND -> detector.send(key, publish());
             case RECEIVE -> clock = clock.join(detector.sentOn(key));
             case BEGIN_INITIALIZER -> initializers++;
@@ -71,6 +80,7 @@ public final class ThreadClock implements RaceHooks.Listener {
             clock = VectorClock.ZERO;
             seenInRaces = VectorClock.ZERO;
             slot = NO_SLOT;
+            openCalls.clear();
             hasUnreleasedAccess = false;
         }
     }
@@ -119,7 +129,9 @@ public final class ThreadClock implements RaceHooks.Listener {
         }
     }
 
-    private void access(Object target, int key, SiteState site) {
+    private void access(Object target, int key, int siteIndex) {
+        openCalls.remove(siteIndex); // the previous call may have thrown an exception
+        SiteState site = detector.site(siteIndex);
         boolean isCall = site.code.kind() == CheckedSite.Kind.CALL;
         if (isCall && target instanceof StampedLock) { // the program discards an optimistic read that has raced
             readsOptimistically = site.code.called().startsWith("tryOptimisticRead");
@@ -131,34 +143,57 @@ public final class ThreadClock implements RaceHooks.Listener {
             return;
         }
         slot = slot == NO_SLOT ? detector.newSlot(this) : slot;
-        hasUnreleasedAccess = true;
         Shadow shadow = detector.shadows.of(target);
         shadow.creator = shadow.creator == null && target != process ? this : shadow.creator;
         Shadow.Variable variable = detector.shadows.variableOf(shadow, key);
+        OptionalLong structure = isCall && site.writes ? UnsafeTypes.structureOf(target) : OptionalLong.empty();
+        boolean writes = (site.writes && structure.isEmpty()) || (isCall && UnsafeTypes.reorders(target, site.code));
+        Shadow.Access access = check(shadow, variable, site, writes, site.stackIfWanted());
+        if (structure.isPresent()) {
+            openCalls.put(siteIndex, new OpenCall(shadow, variable, access, structure));
+        }
+    }
+
+    /** A call such as {@code put} begins as a read of its collection, and becomes a write if the structure has changed when it returns. */
+    private void endCall(@Nullable OpenCall call) {
+        Object collection = call == null ? null : call.collection.get();
+        if (call != null
+                && collection != null
+                && !UnsafeTypes.structureOf(collection).equals(call.structure)) {
+            check(call.collection, call.variable, call.start.site(), /* writes= */ true, call.start.stack());
+        }
+    }
+
+    /** Reports the races of an access, and records the access. */
+    private Shadow.Access check(
+            Shadow shadow, Shadow.Variable variable, SiteState site, boolean writes, @Nullable Throwable stack) {
+        boolean isCall = site.code.kind() == CheckedSite.Kind.CALL;
+        hasUnreleasedAccess = true;
         Shadow.Access write = variable.write;
         if (write != null && racesWith(write, shadow)) {
-            detector.report(write, this, site);
-            if (site.code.kind() == CheckedSite.Kind.READ_REFERENCE || (target instanceof Object[] && !site.writes)) {
+            detector.report(write, this, site, /* isStructural= */ true);
+            if (site.code.kind() == CheckedSite.Kind.READ_REFERENCE
+                    || (shadow.get() instanceof Object[] && !site.writes)) {
                 seenInRaces = seenInRaces.advancedTo(write.thread().slot, write.time());
             }
         }
-        boolean writes = site.writes || (isCall && UnsafeTypes.reorders(target, site.code));
         for (int i = variable.reads.size() - 1; i >= 0; i--) {
             Shadow.Access read = variable.reads.get(i);
-            if (writes && racesWith(read, shadow)) {
-                detector.report(read, this, site);
+            if ((writes || site.writes || read.site().writes) && racesWith(read, shadow)) {
+                detector.report(read, this, site, /* isStructural= */ writes);
             }
             // A call of size must not replace a call of get, whose race is more serious.
             if (writes || (isAfter(read) && (!isCall || read.site() == site))) {
                 variable.reads.remove(i);
             }
         }
-        Shadow.Access access = new Shadow.Access(this, clock.timeOf(slot) + 1, site, site.stackIfWanted());
+        Shadow.Access access = new Shadow.Access(this, clock.timeOf(slot) + 1, site, stack);
         if (writes) {
             variable.write = access;
         } else {
             variable.reads.add(access);
         }
+        return access;
     }
 
     private boolean isAfter(Shadow.Access earlier) {

@@ -2,11 +2,23 @@ package dev.ariadne.sim.race;
 
 import dev.ariadne.sim.agent.CheckedSite;
 import dev.ariadne.sim.hook.Privileged;
+import java.util.AbstractList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Knows the JDK's classes that are not thread-safe, and the methods that change their objects. */
 final class UnsafeTypes {
@@ -30,6 +42,9 @@ final class UnsafeTypes {
     private static final Family CURSORS = new Family(
             "SplittableRandom|Scanner|StringTokenizer|BreakIterator|XMLStreamReader",
             "(next|split|skip|find|set|first|last|previous).*");
+
+    private static final List<Class<?>> WITH_MOD_COUNT =
+            List.of(AbstractList.class, TreeMap.class, IdentityHashMap.class, WeakHashMap.class);
 
     private static final Pattern ANONYMOUS = Pattern.compile(".*\\$\\d+");
 
@@ -73,8 +88,35 @@ final class UnsafeTypes {
 
     /** Returns whether a call is a lookup that moves an entry of an LRU cache. */
     static boolean reorders(Object receiver, CheckedSite call) {
-        return receiver instanceof LinkedHashMap
-                && call.called().startsWith("get")
-                && Privileged.booleanField(receiver, LinkedHashMap.class, "accessOrder");
+        return isLruCache(receiver) && call.called().startsWith("get");
+    }
+
+    private static boolean isLruCache(@Nullable Object object) {
+        return object instanceof LinkedHashMap && Privileged.booleanField(object, LinkedHashMap.class, "accessOrder");
+    }
+
+    /**
+     * Returns a number that changes whenever a call changes the structure of a collection, or nothing if every write to the object counts as such a
+     * change. The object must have an unsafe type. This method runs no code of the program.
+     */
+    static OptionalLong structureOf(@Nullable Object object) {
+        if (object instanceof HashSet) {
+            return structureOf(Privileged.field(object, HashSet.class, "map"));
+        } else if (object instanceof TreeSet) {
+            return structureOf(Privileged.field(object, TreeSet.class, "m"));
+        } else if (object instanceof HashMap && !isLruCache(object)) {
+            // Even for an existing key, computeIfAbsent and merge resize a full table. That changes only the threshold.
+            long threshold = Privileged.intField(object, HashMap.class, "threshold");
+            return OptionalLong.of((threshold << 32) + Privileged.intField(object, HashMap.class, "modCount"));
+        }
+        for (Class<?> type : WITH_MOD_COUNT) {
+            if (type.isInstance(object)) {
+                return OptionalLong.of(Privileged.intField(object, type, "modCount"));
+            }
+        }
+        if (object instanceof EnumMap<?, ?> map) {
+            return OptionalLong.of(map.size());
+        }
+        return object instanceof Collection<?> collection ? OptionalLong.of(collection.size()) : OptionalLong.empty();
     }
 }

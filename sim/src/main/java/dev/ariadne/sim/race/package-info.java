@@ -6,6 +6,9 @@
  * unordered reads, as in FastTrack (Flanagan and Freund, PLDI 2009). A thread's time advances only if the thread has made a checked access, so most
  * synchronization in libraries compares or copies one reference.
  *
+ * <p><b>Collections.</b> Threads may replace the values of existing keys without a lock. A call such as {@code put} is therefore a write only if the
+ * collection's structure has changed when the call returns. Otherwise the call still races with other calls, but cannot break the collection.
+ *
  * <p><b>Instrumentation.</b> All classes always call {@link dev.ariadne.sim.hook.RaceHooks}, so a sampled run loads no class again. The user's code
  * reports accesses. All programs and the JDK's concurrent packages report volatile fields and atomic operations, so executors, locks and futures need
  * no models. The scheduler reports monitors and the lifecycle of threads.

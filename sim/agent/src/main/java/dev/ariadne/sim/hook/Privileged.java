@@ -65,6 +65,10 @@ public final class Privileged {
         return Guest.UNSAFE.getBoolean(object, Guest.UNSAFE.objectFieldOffset(type, name));
     }
 
+    public static int intField(Object object, Class<?> type, String name) {
+        return Guest.UNSAFE.getInt(object, Guest.UNSAFE.objectFieldOffset(type, name));
+    }
+
     private static IllegalStateException unsupported(Exception cause) {
         return new IllegalStateException(
                 "Unsupported JDK " + Runtime.version() + ": its internals have changed (" + cause.getMessage() + ")",

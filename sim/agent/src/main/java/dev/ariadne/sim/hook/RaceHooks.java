@@ -17,6 +17,8 @@ public final class RaceHooks {
         ACQUIRE,
         RELEASE,
         ACCESS,
+        /** A call that was reported as an access has returned normally. */
+        RETURN,
         /** The key of these two events identifies a direction of a connection, or is {@link RaceHooks#ANY}. */
         SEND,
         RECEIVE,
@@ -31,7 +33,7 @@ public final class RaceHooks {
         /**
          * @param target null for a static field
          * @param key the part of the target, such as the index of an array element
-         * @param site the index of an {@code CheckedSite}, if the event is an access
+         * @param site the index of an {@code CheckedSite}, if the event is an access or a return
          */
         void on(Event event, @Nullable Object target, int key, int site);
     }
@@ -73,6 +75,12 @@ public final class RaceHooks {
     public static void access(@Nullable Object target, int index, int site) {
         if (detectors != 0) {
             report(Event.ACCESS, target, index, site);
+        }
+    }
+
+    public static void returned(int site) {
+        if (detectors != 0) {
+            report(Event.RETURN, null, 0, site);
         }
     }
 

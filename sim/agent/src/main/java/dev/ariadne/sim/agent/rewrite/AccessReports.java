@@ -141,23 +141,30 @@ final class AccessReports extends SynchronizationReports {
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
         hasProbes |= JacocoProbes.isAdded(name);
+        int site = -1;
         if ((opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)
                 && CHECKED_TYPES.matcher(type).matches()) {
             Type[] arguments = Type.getArgumentTypes(descriptor);
             operands.save(arguments);
             mv.visitInsn(Opcodes.DUP);
             mv.visitInsn(Opcodes.ICONST_M1);
-            access(Kind.CALL, fieldsOnLine.getOrDefault("L" + type + ";", ""), name + descriptor);
+            site = access(Kind.CALL, fieldsOnLine.getOrDefault("L" + type + ";", ""), name + descriptor);
             operands.restore(arguments);
         }
         super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+        if (site >= 0 && type.startsWith("java/util/")) {
+            push(site);
+            mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "returned", "(I)V", false);
+        }
     }
 
-    /** The target and the index must be on the stack. */
-    private void access(Kind kind, String field, String called) {
-        push(CheckedSite.indexOf(
-                new CheckedSite(new StackTraceElement(className, method, source, line), kind, field, called)));
+    /** Reports an access, and returns the index of its site. The target and the key must be on the stack. */
+    private int access(Kind kind, String field, String called) {
+        int site = CheckedSite.indexOf(
+                new CheckedSite(new StackTraceElement(className, method, source, line), kind, field, called));
+        push(site);
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "access", "(Ljava/lang/Object;II)V", false);
+        return site;
     }
 
     private void push(int number) {
