@@ -11,7 +11,7 @@ enum PlainRun {
     BLOCKED("Not completed on a plain JVM, because of a real server or program."),
     DEADLINE("Not run on a plain JVM, because of the limit of -Dsim.time.");
 
-    /** The entry in the summary's list of what is not checked. */
+    /** The reason in the summary's list "Not checked". */
     final String gap;
 
     PlainRun(String gap) {

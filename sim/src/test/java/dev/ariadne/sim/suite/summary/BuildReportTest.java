@@ -75,7 +75,7 @@ class BuildReportTest {
     }
 
     @Test
-    void list_of_what_is_not_checked_does_not_fail_the_build() {
+    void missing_check_does_not_fail_the_build() {
         save("", Search.NONE, List.of(), result("a.ATest#x"));
 
         assertThat(finish(Map.of()))
