@@ -6,6 +6,9 @@ import dev.ariadne.scenarios.run.ScenarioRunner;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Options;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +57,17 @@ public final class Batches {
     private static Path failures() {
         return Launcher.checkout()
                 .map(root -> root.resolve("scenarios/target/failures"))
-                .orElse(Path.of(System.getProperty("java.io.tmpdir"), "ariadne-failures"));
+                .orElseGet(Batches::privateFolder);
+    }
+
+    /** Creates a folder that only the current user can enter. It disappears at the exit if it is still empty. */
+    private static Path privateFolder() {
+        try {
+            Path folder = Files.createTempDirectory("ariadne-failures-");
+            folder.toFile().deleteOnExit();
+            return folder;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
