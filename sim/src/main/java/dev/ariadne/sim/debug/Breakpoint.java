@@ -3,6 +3,7 @@ package dev.ariadne.sim.debug;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.hook.Inspection;
+import dev.ariadne.sim.text.Secrets;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,7 @@ public final class Breakpoint {
         wasAnyHit = true;
         boolean inspects = Agent.isInstalled() && Inspection.begin(); // false if a probe has begun an inspection
         try {
-            System.out.println("halted at " + where);
+            System.out.println("halted at " + Secrets.mask(where));
             halt(new Halt(where), line);
         } finally {
             if (inspects) {

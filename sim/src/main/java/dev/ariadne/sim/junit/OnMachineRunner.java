@@ -24,6 +24,7 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Warnings;
+import dev.ariadne.sim.text.Secrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,8 @@ final class OnMachineRunner {
                     report,
                     SimTestParts.forJupiter(Objects.requireNonNull(assumption)));
         }
-        Warnings.ofSeeds(warnings).forEach(warning -> System.out.println(runner.folder.test() + ": " + warning));
+        Warnings.ofSeeds(warnings)
+                .forEach(warning -> System.out.println(runner.folder.test() + ": " + Secrets.mask(warning)));
         return new ResultNode.Results(passed.dynamicByParent(), report, null);
     }
 

@@ -10,6 +10,8 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.stack.NetworkStack;
+import dev.ariadne.sim.text.Secrets;
+import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.EventKind;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -89,12 +91,14 @@ public final class Machine {
 
     /** Sets an environment variable. It takes effect at the next start. */
     public Machine environment(String variable, String value) {
+        SimThread.simulate(() -> Secrets.learn(variable, value));
         environment.put(variable, value);
         return this;
     }
 
     /** Sets a system property. It takes effect at the next start. */
     public Machine property(String property, String value) {
+        SimThread.simulate(() -> Secrets.learn(property, value));
         properties.put(property, value);
         return this;
     }

@@ -1,11 +1,13 @@
 package dev.ariadne.sim.story;
 
 import com.google.gson.stream.JsonWriter;
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,20 +21,25 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** Returns JSON with a line for each member and element. */
+    /** Like {@link #masked}, but with a line for each member and element. */
     public static String indented(Object value) {
-        return of(value, "  ") + "\n";
+        return of(value, "  ", Secrets::mask) + "\n";
     }
 
     public static String of(@Nullable Object value) {
-        return of(value, "");
+        return of(value, "", text -> text);
     }
 
-    private static String of(@Nullable Object value, String indent) {
+    /** Returns JSON for a report, whose strings have no {@link Secrets}. */
+    static String masked(Object value) {
+        return of(value, "", Secrets::mask);
+    }
+
+    private static String of(@Nullable Object value, String indent, UnaryOperator<String> mask) {
         StringWriter text = new StringWriter();
         try (JsonWriter json = new JsonWriter(text)) {
             json.setIndent(indent);
-            write(value, json);
+            write(value, json, mask);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -40,21 +47,21 @@ public final class JsonText {
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
     }
 
-    private static void write(@Nullable Object value, JsonWriter json) throws IOException {
+    private static void write(@Nullable Object value, JsonWriter json, UnaryOperator<String> mask) throws IOException {
         if (value instanceof Map<?, ?> map) {
             json.beginObject();
             for (Map.Entry<?, ?> member : map.entrySet()) {
-                write(member.getValue(), json.name(String.valueOf(member.getKey())));
+                write(member.getValue(), json.name(mask.apply(String.valueOf(member.getKey()))), mask);
             }
             json.endObject();
         } else if (value instanceof List<?> list) {
             json.beginArray();
             for (Object element : list) {
-                write(element, json);
+                write(element, json, mask);
             }
             json.endArray();
         } else if (value instanceof String text) {
-            json.value(text);
+            json.value(mask.apply(text));
         } else {
             json.jsonValue(String.valueOf(value));
         }

@@ -13,6 +13,7 @@ import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfActivity;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -144,7 +145,7 @@ public final class Page {
                 .append(RowsHtml.style())
                 .append("</style>\n</head>\n<body>\n");
         out.append(header).append(body()).append(data(header));
-        out.append(history.isEmpty() ? "" : json("checked", history));
+        out.append(history.isEmpty() ? "" : element("checked", JsonText.of(Secrets.maskLearned(history))));
         out.append("<script type=\"text/plain\" id=\"program\">\n'use strict';\n");
         Stream.of("axis.js", "sources.js", "logs.js", "replication.js", "page.js")
                 .forEach(name -> out.append(resource(name)));
@@ -172,7 +173,10 @@ public final class Page {
     }
 
     private static String json(String id, Object value) {
-        String text = JsonText.of(value);
+        return element(id, JsonText.masked(value));
+    }
+
+    private static String element(String id, String text) {
         boolean isPlain = text.length() <= PLAIN_CHARS_MAX;
         return "<script type=\"application/" + (isPlain ? "json" : "gzip") + "\" id=\"" + id + "\">"
                 + (isPlain ? text : compress(text)) + "</script>\n";
@@ -330,8 +334,9 @@ public final class Page {
         return excerpts;
     }
 
-    static String escape(String text) {
-        return HtmlEscapers.htmlEscaper().escape(text);
+    /** Returns a text as HTML, without its {@link Secrets}. */
+    public static String escape(String text) {
+        return HtmlEscapers.htmlEscaper().escape(Secrets.mask(text));
     }
 
     static String resource(String name) {

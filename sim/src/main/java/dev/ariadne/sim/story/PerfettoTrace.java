@@ -196,6 +196,6 @@ public final class PerfettoTrace {
     }
 
     private void add(Map<String, Object> event) {
-        events.add(JsonText.of(event));
+        events.add(JsonText.masked(event));
     }
 }

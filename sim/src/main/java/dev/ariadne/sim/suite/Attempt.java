@@ -8,6 +8,7 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.machine.WayOutError;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Secrets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,7 @@ record Attempt(
     }
 
     static String oneLine(String text) {
-        return Abbreviation.middle(text.strip().replaceAll("\\s+", " "), MESSAGE_LENGTH_MAX);
+        return Abbreviation.middle(Secrets.mask(text).strip().replaceAll("\\s+", " "), MESSAGE_LENGTH_MAX);
     }
 
     /** Describes the obstacle in full sentences. */

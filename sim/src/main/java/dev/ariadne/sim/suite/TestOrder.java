@@ -34,7 +34,7 @@ final class TestOrder {
         }
         String text = tests.stream().map(test -> lineOf(test) + "\n").collect(Collectors.joining());
         String name = "order-" + HexFormat.of().toHexDigits(text.hashCode()) + ".txt";
-        folder.write(name, text);
+        OutputFolder.write(folder.folder().resolve(name), text);
         return folder.pathOf(name);
     }
 

@@ -23,12 +23,12 @@ public final class Abbreviation {
     private Abbreviation() {}
 
     /**
-     * Returns the lines of the text, without blank lines. The middle of each long collection, word or line is replaced by dots, as is the middle of a
+     * Returns the lines of the text, without blank lines and {@link Secrets}. The middle of each long collection, word or line is replaced by dots, as is the middle of a
      * long text.
      */
     public static List<String> of(String text) {
         List<String> lines = new ArrayList<>();
-        for (String line : collections(text).lines().toList()) {
+        for (String line : collections(Secrets.mask(text)).lines().toList()) {
             if (!line.isBlank()) {
                 String words = LONG_WORD
                         .matcher(line.stripTrailing())
@@ -46,7 +46,9 @@ public final class Abbreviation {
 
     /** Returns whether {@link #of} omits more than white space. */
     public static boolean omitsSomething(String text) {
-        return !String.join("", of(text)).replaceAll("\\s", "").equals(text.replaceAll("\\s", ""));
+        return !String.join("", of(text))
+                .replaceAll("\\s", "")
+                .equals(Secrets.mask(text).replaceAll("\\s", ""));
     }
 
     /** Returns the text, or its beginning and its end if it is longer than the given length. */

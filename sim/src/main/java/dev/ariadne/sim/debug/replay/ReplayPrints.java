@@ -11,6 +11,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -70,7 +71,7 @@ final class ReplayPrints {
             PrintingRun run = new PrintingRun(requests, logged, line -> {
                 file.add(line);
                 if (++lines <= CONSOLE_LINES_MAX) {
-                    System.out.println(Abbreviation.middle(line, CONSOLE_WIDTH));
+                    System.out.println(Abbreviation.middle(Secrets.mask(line), CONSOLE_WIDTH));
                 }
             });
             RunResult result = run.perform(traces -> runner.repeat(replay, traces));

@@ -10,6 +10,7 @@ import dev.ariadne.sim.engine.run.TraceFile;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -85,7 +86,7 @@ final class ReplayWrites {
     private void print(String path) {
         last.stream()
                 .flatMap(write -> lines(write, CONSOLE_FRAMES))
-                .forEach(line -> System.out.println(Abbreviation.middle(line, CONSOLE_WIDTH)));
+                .forEach(line -> System.out.println(Abbreviation.middle(Secrets.mask(line), CONSOLE_WIDTH)));
         System.out.println(runner.folder.test() + ": listed " + Quantities.count(writes, "write") + " of " + request
                 + (writes > last.size() ? ", of which only the last " + last.size() + " are shown," : "") + " in "
                 + path);

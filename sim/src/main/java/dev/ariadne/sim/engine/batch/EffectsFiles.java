@@ -12,6 +12,7 @@ import dev.ariadne.sim.hook.file.RealFileReads;
 import dev.ariadne.sim.loading.Checksums;
 import dev.ariadne.sim.machine.RealInput;
 import dev.ariadne.sim.machine.RealInput.Extent;
+import dev.ariadne.sim.text.Secrets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -99,7 +101,7 @@ final class EffectsFiles implements SavedEffects {
                 return;
             }
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (ObjectOutputStream out = new ObjectOutputStream(new GZIPOutputStream(bytes))) {
+            try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
                 out.writeInt(inputs.size());
                 for (RealInput input : inputs) {
                     out.writeUTF(input.extent().name());
@@ -108,7 +110,15 @@ final class EffectsFiles implements SavedEffects {
                 out.writeUTF(key);
                 out.writeObject(value);
             }
-            OutputFolder.writeAtomically(fileOf(name), bytes.toByteArray());
+            String text = bytes.toString(StandardCharsets.ISO_8859_1);
+            if (Secrets.maskLearned(text)
+                    .equals(text)) { // CI jobs upload this folder, and masked effects would be wrong
+                ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+                try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+                    bytes.writeTo(out);
+                }
+                OutputFolder.writeAtomically(fileOf(name), compressed.toByteArray());
+            }
         } catch (IOException | InvalidPathException e) {
             System.err.println("warning: cannot save the effects of " + runner.folder.test()
                     + ", so the next job learns them again: " + e);

@@ -24,6 +24,7 @@ import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.text.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -264,7 +265,7 @@ public final class SeedBatch {
         if (failures().isEmpty() || printsStatistics) {
             List<String> lines =
                     printsStatistics ? summary().whole() : summary().ofPassedTest();
-            System.out.println(String.join(System.lineSeparator(), Iterables.concat(lines, appendix)));
+            System.out.println(Secrets.mask(String.join(System.lineSeparator(), Iterables.concat(lines, appendix))));
         }
         if (!failures().isEmpty()) {
             throw forConsole(failures().get(0));

@@ -37,6 +37,7 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.InputStream;
@@ -271,9 +272,13 @@ public final class TestParts {
                         traced.files().entrySet().stream()
                                 .map(saved -> FailureReport.field(saved.getKey(), saved.getValue())),
                         Warnings.ofRun(sim.warnings()).stream())
-                .forEach(line -> System.out.println("  " + line));
-        Simulator.of(sim).alarms().verdict().questions().forEach(text -> System.out.println("  question: " + text));
-        RaceList.linesOf(sim).forEach(line -> System.out.println("  " + line));
+                .forEach(line -> System.out.println("  " + Secrets.mask(line)));
+        Simulator.of(sim)
+                .alarms()
+                .verdict()
+                .questions()
+                .forEach(text -> System.out.println("  question: " + Secrets.mask(text)));
+        RaceList.linesOf(sim).forEach(line -> System.out.println("  " + Secrets.mask(line)));
         return sim;
     }
 
@@ -333,7 +338,7 @@ public final class TestParts {
     private void checkFirstRun(@Nullable RunResult first, RunResult later) {
         List<String> warning = FirstRun.check(runner, first, later);
         if (!warning.isEmpty()) {
-            System.out.println(folder.test() + ": " + String.join(System.lineSeparator(), warning));
+            System.out.println(folder.test() + ": " + Secrets.mask(String.join(System.lineSeparator(), warning)));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.FileText;
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -166,7 +167,7 @@ public final class AcceptedFile {
             }
         }
         if (kept.isEmpty()) {
-            kept.add(Abbreviation.middle(comment.replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
+            kept.add(Abbreviation.middle(Secrets.mask(comment).replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
         }
         kept.remove("");
         entries.put(merged, String.join("; ", kept));

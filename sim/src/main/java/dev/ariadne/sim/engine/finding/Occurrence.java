@@ -13,6 +13,7 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -140,6 +141,7 @@ public record Occurrence(
                 .map(text -> is(PassedFinding.Kind.QUESTION)
                         ? text.lines().findFirst().orElse("")
                         : text)
+                .map(Secrets::mask)
                 .orElse(FailureKind.headline(failure) + ": " + message)
                 .replaceAll("[\\s\\v]+", " ")
                 .strip();

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.report;
 
-import com.google.common.html.HtmlEscapers;
+import static dev.ariadne.sim.story.Page.escape;
+
 import dev.ariadne.sim.engine.cause.SourceFile;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.search.OmittedSteps.Omitted;
@@ -210,9 +211,5 @@ public final class CoveragePage {
                     .append("</tr>\n");
         });
         body.append("</table>\n");
-    }
-
-    static String escape(String text) {
-        return HtmlEscapers.htmlEscaper().escape(text);
     }
 }

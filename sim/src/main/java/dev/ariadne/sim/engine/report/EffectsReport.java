@@ -8,6 +8,7 @@ import com.google.common.collect.TreeMultiset;
 import dev.ariadne.sim.effects.EffectsSummary;
 import dev.ariadne.sim.effects.EffectsSummary.Changes;
 import dev.ariadne.sim.observe.RowChange;
+import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.story.RowsHtml;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
@@ -65,11 +66,11 @@ public final class EffectsReport {
         StringBuilder html = new StringBuilder(CoveragePage.list("", lines()));
         byWorkload.forEach((workload, summary) -> {
             html.append(
-                    "<h2>Effects of " + CoveragePage.escape(workload)
+                    "<h2>Effects of " + Page.escape(workload)
                             + "</h2>\n<p>The requests have these effects without faults. Ariadne treats them as correct, so read them once.</p>\n");
             for (EffectsSummary.OfRequest request : summary.requests()) {
                 List<RowChange> shown = new ArrayList<>();
-                html.append("<section class=request><h3>" + CoveragePage.escape(request.name()) + "</h3>\n")
+                html.append("<section class=request><h3>" + Page.escape(request.name()) + "</h3>\n")
                         .append(changes("The request", request.result(), request.changes(), shown))
                         .append(changes("Its repetition", request.resultAgain(), request.changesAgain(), shown))
                         .append("</section>\n");
@@ -110,7 +111,7 @@ public final class EffectsReport {
                         .toList());
         shown.addAll(changes.owned());
         shown.addAll(changes.unowned());
-        String sentence = "<p>" + subject + " " + CoveragePage.escape(result);
+        String sentence = "<p>" + subject + " " + Page.escape(result);
         return lines.isEmpty()
                 ? sentence + ", and changed no data that is compared.</p>\n"
                 : sentence + ":</p>\n<div class=changes>" + RowsHtml.folded(lines, CHANGES_SHOWN, "more change")
@@ -122,7 +123,7 @@ public final class EffectsReport {
                 && shown.stream()
                         .anyMatch(other -> other.table().equals(change.table())
                                 && other.cells().equals(change.cells()));
-        return "<div class=change><div class=fact><b>" + CoveragePage.escape(change.label()) + "</b> " + amount
+        return "<div class=change><div class=fact><b>" + Page.escape(change.label()) + "</b> " + amount
                 + "</div> " + (isRepeated ? "<em>with the same values as above</em>" : RowsHtml.cells(change.cells()))
                 + "</div>\n";
     }

@@ -3,6 +3,7 @@ package dev.ariadne.sim.engine.report;
 import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ public final class SimFailure extends AssertionError {
 
     /** @param where the exception of the violation, or null if the failure belongs to no source line */
     public SimFailure(List<String> lines, @Nullable Throwable where) {
-        super(String.join("\n", lines), cause(where));
+        super(Secrets.mask(String.join("\n", lines)), cause(where));
         setStackTrace(where == null ? new StackTraceElement[0] : Frames.trim(where.getStackTrace()));
         if (where != null
                 && isInMessage(where)

@@ -15,6 +15,7 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;
@@ -118,7 +119,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
             folder.write(stem + ".plan", PlanText.write(runner.plans().toSave(result)));
             Simulator.of(ended.sim())
                     .attachments()
-                    .forEach((name, text) -> folder.write(stem + "." + name, text.get()));
+                    .forEach((name, text) -> folder.write(stem + "." + name, Secrets.maskLearned(text.get())));
             folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));
         }

@@ -5,6 +5,7 @@ import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,14 @@ import java.util.stream.Stream;
  * @param scope separates the test from the project's other tests with its name, or is empty
  */
 public record OutputFolder(String test, Path folder, Path base, String scope) {
+    static {
+        Secrets.learnSettings(System.getenv()); // every test and every summary has a folder before it has a report
+    }
+
+    public OutputFolder {
+        Secrets.keepReadable(test);
+    }
+
     public OutputFolder(String test, Path folder, Path base) {
         this(test, folder, base, "");
     }
@@ -83,8 +92,9 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
         return pathOf(name);
     }
 
+    /** Writes a file without its {@link Secrets}. A plan must stay intact, and the creator of HTML or JSON masks each text before it escapes that text. */
     public void write(String name, String text) {
-        write(folder.resolve(name), text);
+        write(folder.resolve(name), name.matches(".*\\.(plan|html|json)") ? text : Secrets.mask(text));
     }
 
     public static void write(Path file, String text) {

@@ -10,6 +10,7 @@ import dev.ariadne.sim.harness.SavedEffects;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Trace;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -80,7 +81,8 @@ public abstract class Runner {
 
     /** Describes a failed run in two lines: its violation, and its {@link #command}. */
     public String describe(RunResult failed, @Nullable Path plans) {
-        return "FAILED " + failed.violation() + System.lineSeparator() + "again: " + command(failed, plans);
+        return "FAILED " + Secrets.mask(failed.violation().toString()) + System.lineSeparator() + "again: "
+                + command(failed, plans);
     }
 
     /**

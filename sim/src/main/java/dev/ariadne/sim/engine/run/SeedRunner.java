@@ -14,6 +14,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class SeedRunner extends Runner {
         if (spec.racesIfChecked() && showsProgress) {
             simulator.progress().announceTo(lines -> {
                 if (simulator.racesRequests()) {
-                    System.out.println(folder.test() + ": " + String.join(System.lineSeparator(), lines));
+                    System.out.println(folder.test() + ": " + Secrets.mask(String.join(System.lineSeparator(), lines)));
                 }
             });
         }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.engine.run;
 
+import com.google.common.collect.Iterables;
+import dev.ariadne.sim.text.Secrets;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -8,55 +10,44 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
- * Writes a trace to a file, omitting the middle of a very long one. Write errors are deferred until {@link #close}, so they cannot affect the
- * simulation.
+ * Writes a trace to a file, omitting the middle of a very long one. It writes only in {@link #close}, when the {@link Secrets} of the whole run are known,
+ * and an error cannot affect the simulation.
  */
 public final class TraceFile implements Closeable {
     private static final int LINES_MAX = 200_000;
 
     private final BufferedWriter out;
+    private final List<String> first = new ArrayList<>();
     private final Deque<String> last = new ArrayDeque<>();
-    private long lines;
-    private @Nullable IOException error;
+    private long omitted;
 
     TraceFile(Path file) throws IOException {
         out = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8));
     }
 
-    public void add(String line) {
-        if (lines++ < LINES_MAX) {
-            write(line);
-            return;
-        }
-        last.add(line);
+    public synchronized void add(String line) {
+        (first.size() < LINES_MAX ? first : last).add(line);
         if (last.size() > LINES_MAX) {
             last.remove();
+            omitted++;
         }
     }
 
     @Override
-    public void close() throws IOException {
-        long omitted = lines - LINES_MAX - last.size();
+    public synchronized void close() throws IOException {
         if (omitted > 0) {
-            write("... " + omitted + " lines omitted ...");
+            last.addFirst("... " + omitted + " lines omitted ...");
         }
-        last.forEach(this::write);
-        out.close();
-        if (error != null) {
-            throw error;
-        }
-    }
-
-    private void write(String line) {
-        try {
-            out.write(line);
-            out.newLine();
-        } catch (IOException e) {
-            error = e;
+        try (out) {
+            for (String line : Iterables.concat(first, last)) {
+                out.write(Secrets.mask(line));
+                out.newLine();
+            }
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.suite.requests;
 
 import com.google.common.base.Ascii;
-import com.google.common.html.HtmlEscapers;
 import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.story.Page;
@@ -9,6 +8,7 @@ import dev.ariadne.sim.suite.advice.ProjectCode;
 import dev.ariadne.sim.suite.requests.Anomaly.Participant;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.text.SqlText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,9 +74,7 @@ public final class AnomalyReport {
     }
 
     private static String paragraphs(List<String> lines) {
-        return lines.stream()
-                .map(line -> "<p>" + HtmlEscapers.htmlEscaper().escape(line) + "</p>\n")
-                .collect(Collectors.joining());
+        return lines.stream().map(line -> "<p>" + Page.escape(line) + "</p>\n").collect(Collectors.joining());
     }
 
     private static List<Statement> shownOf(List<Statement> all, WrongData data) {
@@ -103,7 +101,8 @@ public final class AnomalyReport {
     }
 
     private static String oneLine(String text) {
-        return Ascii.truncate(text.replaceAll("\\s+", " "), REQUEST_LENGTH_MAX, "...");
+        Secrets.learn(text); // a request without a socket can leave its credentials in the rows
+        return Ascii.truncate(Secrets.mask(text).replaceAll("\\s+", " "), REQUEST_LENGTH_MAX, "...");
     }
 
     private static String sourceOf(Statement statement, ProjectCode code) {

@@ -5,6 +5,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,7 @@ public record BuildReport(String text, boolean hasFailures, String lack) {
                     .forEach((module, own) ->
                             write(new Summary(own), top.resolve(module).resolve(top.relativize(output)), top));
             options.get(SimOption.RESULTS).ifPresent(folder -> write(whole, top.resolve(folder), top));
-            text = whole.text() + "Page: " + write(whole, output, top);
+            text = Secrets.mask(whole.text()) + "Page: " + write(whole, output, top);
         }
         return new BuildReport(text, !whole.findings.isEmpty(), whole.lack());
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.summary;
 
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
@@ -55,13 +56,26 @@ public record JvmResults(
         try {
             Files.createDirectories(folder);
             Path unfinished = Files.createTempFile(folder, System.currentTimeMillis() + "-", "");
-            try (ObjectOutputStream out = new ObjectOutputStream(Files.newOutputStream(unfinished))) {
+            try (ObjectOutputStream out = new MaskingStream(unfinished)) {
                 out.writeObject(this);
             }
             Files.move(
                     unfinished, folder.resolve(unfinished.getFileName() + EXTENSION), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Masks the secrets that only this JVM has learned, because the build tool writes the summary. */
+    private static final class MaskingStream extends ObjectOutputStream {
+        MaskingStream(Path file) throws IOException {
+            super(Files.newOutputStream(file));
+            enableReplaceObject(true);
+        }
+
+        @Override
+        protected Object replaceObject(Object value) {
+            return value instanceof String text ? Secrets.maskLearned(text) : value;
         }
     }
 

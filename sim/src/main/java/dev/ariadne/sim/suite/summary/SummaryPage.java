@@ -1,6 +1,7 @@
 package dev.ariadne.sim.suite.summary;
 
-import com.google.common.html.HtmlEscapers;
+import static dev.ariadne.sim.story.Page.escape;
+
 import com.google.common.net.UrlEscapers;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.settings.BuildTool;
@@ -89,9 +90,5 @@ final class SummaryPage {
         }
         finding.commands().forEach((label, command) -> body.append(label + "<code>" + escape(command) + "</code>\n"));
         body.append("</details>\n");
-    }
-
-    private static String escape(String text) {
-        return HtmlEscapers.htmlEscaper().escape(text);
     }
 }

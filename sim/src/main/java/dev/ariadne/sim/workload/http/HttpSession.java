@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.http;
 
 import com.google.common.collect.Maps;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.http.SessionValues.Saved;
 import dev.ariadne.sim.workload.load.OperationIds;
@@ -66,6 +67,7 @@ final class HttpSession implements SessionValues {
 
     @Override
     public void save(String name, Saved value) {
+        Secrets.learn(name, value.text());
         saved.put(name, value);
     }
 

@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload.http;
 
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.hook.net.HeaderHooks;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -76,6 +77,7 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
                     List.copyOf(route),
                     isSeeOther,
                     null);
+            SimThread.simulate(() -> Secrets.learn(response.wholeText()));
             session.keepCookies(scope, received.headers());
             boolean follows = !request.accepts(status) && !Boolean.FALSE.equals(script.followsRedirects);
             Optional<URI> target = follows ? response.target() : Optional.empty();
@@ -115,8 +117,13 @@ record HttpTransport(Script script, SharedSession shared, HttpSession session) {
         } else {
             String type = headers.getOrDefault("content-type", "application/json");
             String body = SimThread.simulate(() -> session.placeholders().body(request.body, type));
+            SimThread.simulate(() -> Secrets.learn(body));
             builder.method(request.method, BodyPublishers.ofString(body)).setHeader("content-type", type);
         }
+        SimThread.simulate(() -> {
+            Secrets.learn(uri.toString());
+            headers.forEach(Secrets::learn);
+        });
         headers.forEach(builder::setHeader);
         return builder.build();
     }

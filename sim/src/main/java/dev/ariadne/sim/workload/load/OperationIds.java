@@ -3,6 +3,8 @@ package dev.ariadne.sim.workload.load;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import dev.ariadne.sim.text.Secrets;
+import dev.ariadne.sim.thread.SimThread;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,6 +38,7 @@ public final class OperationIds {
     String begin(String name, int firstNumber) {
         String id = name + "-" + (attempted.size() + firstNumber);
         attempted.add(id);
+        SimThread.simulate(() -> Secrets.keepReadable(name + "-"));
         return id;
     }
 
