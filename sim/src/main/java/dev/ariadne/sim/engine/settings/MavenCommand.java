@@ -1,8 +1,11 @@
 package dev.ariadne.sim.engine.settings;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.option.OptionNames;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Secrets;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,9 +28,14 @@ public final class MavenCommand {
     private static final Pattern OMITTED = Pattern.compile(
             "test|it\\.test|maven\\.test\\.failure\\.ignore|(surefire\\.|failsafe\\.|it\\.)?(failIfNoSpecifiedTests|rerunFailingTestsCount)");
 
-    /** Matches the properties whose values must not appear in reports. */
-    private static final Pattern SECRET =
-            Pattern.compile("(?i).*(password|passwd|passphrase|secret|token|credentials?|api.?key)");
+    /** Matches Booleans, numbers, versions and short words, such as {@code lost-update} or {@code jdk17}. Any other value may be a credential. */
+    private static final Pattern PRINTABLE = Pattern.compile(
+            "(?=.{0,24}$)-?(([A-Z]?[a-z]++([A-Z][a-z]{2,}+)*+\\d{0,2}+|[A-Z]++\\d{0,2}+|\\d++[a-z]{0,2}+)([-_.,]|$))*");
+
+    private static final Pattern PROPERTY = Pattern.compile("(?s)(-[DP]([^=]*)=)(.*)");
+
+    /** An existing test gets all properties on its machine, where a framework may look them up under other spellings. */
+    private static final BiPredicate<String, String> ALL = (name, value) -> true;
 
     private MavenCommand() {}
 
@@ -42,7 +52,8 @@ public final class MavenCommand {
             words.add(execution);
         } else {
             words.add(isFailsafe ? "verify" : "test");
-            words.addAll(repeatedArguments(argumentsOfMaven()));
+            words.addAll(repeatedArguments(
+                    argumentsOfMaven(), SimOption.ALL.value().isPresent() ? ALL : PropertyUsers::exist));
         }
         if (!module.isEmpty()) {
             String upstream =
@@ -117,18 +128,40 @@ public final class MavenCommand {
 
     /** Returns the profiles and properties among Maven's arguments that a replay needs, quoted for the shell. */
     public static List<String> repeatedArguments(List<String> arguments) {
+        return repeatedArguments(arguments, ALL);
+    }
+
+    /** @param isUsed returns whether the run may need a credential, given its name and its value */
+    static List<String> repeatedArguments(List<String> arguments, BiPredicate<String, String> isUsed) {
         List<String> repeated = new ArrayList<>();
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
             String word = rest.next().replaceFirst("^--define=?", "-D").replaceFirst("^--activate-profiles=?", "-P");
             word += word.matches("-[DP]") && rest.hasNext() ? rest.next() : "";
             String name = word.replaceFirst("(?s)^-D([^=]*).*", "$1");
-            if (word.startsWith("-D") && SECRET.matcher(name).matches()) {
-                repeated.add(BuildTool.quoted("-D" + name + "=") + "\"$" + SimOption.variableOf(name) + "\"");
-            } else if (word.startsWith("-P") || (word.startsWith("-D") && isRepeated(name))) {
-                repeated.add(BuildTool.quoted(word));
+            if (word.startsWith("-P") || (word.startsWith("-D") && isRepeated(name))) {
+                withoutSecret(word, isUsed).ifPresent(repeated::add);
             }
         }
         return repeated;
+    }
+
+    /** Returns an argument for the shell, with a variable in place of a value that may be a credential. Returns nothing for an unused credential. */
+    private static Optional<String> withoutSecret(String argument, BiPredicate<String, String> isUsed) {
+        Matcher property = PROPERTY.matcher(argument);
+        if (!property.matches() || property.group(3).matches("true|false|")) {
+            return Optional.of(BuildTool.quoted(argument));
+        }
+        String name = property.group(2);
+        String value = property.group(3);
+        boolean isSecret = Secrets.mayBeIn(name, value);
+        if (!isSecret
+                && (PRINTABLE.matcher(value).matches() || OptionNames.isKnown(name) || new File(value).exists())) {
+            return Optional.of(BuildTool.quoted(argument));
+        } else if (isSecret && !name.endsWith("argLine") && !isUsed.test(name, value)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                BuildTool.quoted(property.group(1)) + "\"$" + Ascii.toUpperCase(Secrets.snakeCase(name)) + "\"");
     }
 
     /** A replay chooses its own options, except those that describe the computer's servers and libraries. */

@@ -86,7 +86,8 @@ class OptionCheckTest {
                         "-Dsim.native=z",
                         "-Ddb.password=x",
                         "-Dmaven.test.failure.ignore")))
-                .containsExactly("'-Pnightly,!fast'", "'-Ddb=a b'", "-Dsim.native=z", "-Ddb.password=\"$DB_PASSWORD\"");
+                .containsExactly(
+                        "'-Pnightly,!fast'", "-Ddb=\"$DB\"", "-Dsim.native=z", "-Ddb.password=\"$DB_PASSWORD\"");
     }
 
     private static Options options(Map<String, String> values) {
