@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The API of the Raft core, modelled on etcd's {@code RawNode}. The application passes in ticks, messages and
  * proposals, collects the resulting work as {@link Ready} batches, and reports when each batch is done. Several batches
  * may be outstanding. This class is not thread-safe and does nothing in the background.
+ *
+ * <p>If the application omits a step of a batch, the call that reports the batch as done throws an
+ * {@link IllegalStateException} that names the step.
  */
 public final class RawNode {
     /** The result of {@link RawNode#step}. */
@@ -33,6 +36,8 @@ public final class RawNode {
 
     private final Raft raft;
     private final RaftLog log;
+
+    private final LoopCheck loop;
 
     /** The soft state and the hard state as of the last {@link Ready}. */
     private SoftState softHandedOut;
@@ -53,7 +58,10 @@ public final class RawNode {
             HardState hardState,
             RandomGenerator random,
             Consumer<RaftEvent> events) {
+        LoopCheck.checkRecovered(storage, hardState);
+
         log = new RaftLog(storage, hardState.commit(), config.limits().applyBytes(), !config.asyncStorageWrites());
+        loop = new LoopCheck(storage, log);
         raft = new Raft(config, log, hardState, storage.snapshot().configuration(), random, events);
         softHandedOut = new SoftState(raft.leader(), raft.role());
         handedOut = raft.hardState();
@@ -100,12 +108,15 @@ public final class RawNode {
      *     such a change.
      */
     public Configuration applyConfChange(ConfChange change) {
+        loop.changeApplied();
         return raft.applyConfChange(change);
     }
 
     /**
      * Processes a message from another node, or a promise that this node addressed to itself. Pass such a promise only
      * after the state that it depends on is durable.
+     *
+     * @throws IllegalArgumentException if the message is addressed to another node
      */
     public Stepped step(Message message) {
         if (message.isResponse() && !raft.knows(message.from())) {
@@ -178,6 +189,7 @@ public final class RawNode {
 
     /** Returns all pending work. The core treats that work as in progress and does not return it again. */
     public Ready ready() {
+        loop.checkCompaction();
         raft.sendDue();
         SoftState soft = raft.isAs(softHandedOut) ? softHandedOut : new SoftState(raft.leader(), raft.role());
         @Nullable SoftState softChanged = soft.equals(softHandedOut) ? null : soft;
@@ -208,6 +220,7 @@ public final class RawNode {
      * Reports that a {@link Ready} is durable, and that the state machine has installed its snapshot, if it had one.
      */
     public void persisted(Ready.Ticket ticket) {
+        loop.checkStored(ticket, raft.term());
         raft.persisted(ticket);
     }
 
@@ -216,6 +229,7 @@ public final class RawNode {
      * out.
      */
     public void applied(List<Entry> entries) {
+        loop.checkApplied(entries);
         raft.applied(entries);
     }
 
@@ -224,6 +238,9 @@ public final class RawNode {
      * entries are durable and applied, and after the messages and the promises to other nodes have been sent.
      */
     public void advance(Ready ready) {
+        loop.checkAdvancedOnce(ready);
+        loop.checkStored(ready.ticket(), raft.term()); // before this node counts its own acknowledgement
+        loop.advanced(ready);
         for (Message promise : ready.promises()) {
             if (promise.to().equals(promise.from())) {
                 raft.step(promise);

@@ -38,7 +38,11 @@ public final class MemoryLog implements LogStorage {
             return;
         }
         long first = added.get(0).index();
-        verify(first > base.index() && first <= lastIndex() + 1, "entries from %s leave a gap after %s", first, last());
+        if (first <= base.index() || first > lastIndex() + 1) {
+            throw new IllegalArgumentException(
+                    "entries from " + first + " precede the log or leave a gap after " + last()
+                            + "; process every Ready once and in order, and install its snapshot before you append its entries");
+        }
         entries.subList((int) (first - firstIndex()), entries.size()).clear();
         entries.addAll(added);
     }

@@ -101,6 +101,7 @@ class ReplicationScenarioTest {
         one.propose(Bytes.utf8("x"));
         Ready order = one.ready();
         assertThat(one.status().progress().get(ONE).match()).isEqualTo(1);
+        cluster.member(1).log.append(order.entries());
         one.advance(order);
         assertThat(one.status().progress().get(ONE)).satisfies(own -> {
             assertThat(own.match()).isEqualTo(2);

@@ -48,9 +48,9 @@ class MemoryLogTest {
     @Test
     void append_must_not_leave_a_gap_or_overwrite_a_compacted_entry() {
         assertThatThrownBy(() -> log.append(List.of(Logs.entry(6, 8))))
-                .isInstanceOf(VerifyException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a gap after 5/6");
-        assertThatThrownBy(() -> log.append(List.of(Logs.entry(6, 3)))).isInstanceOf(VerifyException.class);
+        assertThatThrownBy(() -> log.append(List.of(Logs.entry(6, 3)))).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
