@@ -21,7 +21,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * @param operationsMax the maximum number of concurrent client operations. The same limit applies separately to
  *     concurrent requests from other nodes. Further requests are rejected immediately, which keeps the latency of the
  *     accepted ones low.
- * @param watchesMax the maximum number of concurrent watches. Every watch has to examine every change.
+ * @param watchesMax the maximum number of concurrent watches
  * @param requestNanos how long a client may take to send a request, from its first byte
  * @param answerNanos how long a client may take to read a response
  * @param idleNanos how long a connection may be idle

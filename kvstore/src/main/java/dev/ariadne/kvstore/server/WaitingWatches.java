@@ -1,29 +1,34 @@
 package dev.ariadne.kvstore.server;
 
+import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.KvOperation.Watch;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.command.Result;
-import java.util.ArrayList;
+import dev.ariadne.raft.log.Bytes;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
-/** Tracks the watches that are waiting for a change. Each check of a watch resumes where the previous check ended. */
+/**
+ * Tracks the watches that are waiting for a change. A watch is checked once after its arrival, and then only if one of
+ * its keys changes, so idle watches do not slow the writes. Simultaneous replies are in the order of arrival.
+ */
 final class WaitingWatches {
     private static final class Waiting {
+        final long number;
         final RequestId id;
+        final Watch watch;
         final long deadline;
         final Consumer<KvReply> reply;
 
-        /**
-         * The part of the watch that remains to be served. Invariant: every matching change up to {@code watch.after()}
-         * has been delivered.
-         */
-        Watch watch;
-
-        Waiting(RequestId id, Watch watch, long deadline, Consumer<KvReply> reply) {
+        Waiting(long number, RequestId id, Watch watch, long deadline, Consumer<KvReply> reply) {
+            this.number = number;
             this.id = id;
             this.watch = watch;
             this.deadline = deadline;
@@ -31,10 +36,19 @@ final class WaitingWatches {
         }
     }
 
-    private final ReplyQueue answers;
-    private final List<Waiting> all = new ArrayList<>();
+    private static final Comparator<Waiting> BY_ARRIVAL = Comparator.comparingLong(waiting -> waiting.number);
 
-    /** The applied index at the last check. */
+    private final ReplyQueue answers;
+    private final TreeSet<Waiting> byDeadline = new TreeSet<>(
+            Comparator.<Waiting>comparingLong(waiting -> waiting.deadline).thenComparing(BY_ARRIVAL));
+    private final PrefixIndex<Waiting> byPrefix = new PrefixIndex<>();
+
+    /** The watches that have arrived since the last check. */
+    private final Set<Waiting> unchecked = new LinkedHashSet<>();
+
+    private long arrivals;
+
+    /** The applied index at the last check. Invariant: no change up to this index matches a checked watch. */
     private long seen;
 
     WaitingWatches(ReplyQueue answers) {
@@ -42,12 +56,15 @@ final class WaitingWatches {
     }
 
     int size() {
-        return all.size();
+        return byDeadline.size();
     }
 
     /** Registers a watch that has found no changes so far. */
     void add(RequestId id, Watch watch, long deadline, Consumer<KvReply> reply) {
-        all.add(new Waiting(id, watch, deadline, reply));
+        Waiting waiting = new Waiting(arrivals++, id, watch, deadline, reply);
+        byDeadline.add(waiting);
+        byPrefix.add(watch.prefix(), waiting);
+        unchecked.add(waiting);
     }
 
     /** Replies to the watches that match a change since the last check. */
@@ -55,43 +72,77 @@ final class WaitingWatches {
         if (applied == seen) {
             return;
         }
+        if (!byDeadline.isEmpty()) {
+            for (Waiting waiting : affected(applied, store)) {
+                Result result = store.apply(rest(waiting));
+                if (!(result instanceof Result.Changes found && found.changes().isEmpty())) {
+                    end(waiting, new KvReply.Done(waiting.id, result));
+                }
+            }
+            unchecked.clear();
+        }
         seen = applied;
-        all.removeIf(waiting -> isAnswered(waiting, store.apply(waiting.watch)));
     }
 
-    private boolean isAnswered(Waiting waiting, Result result) {
-        if (result instanceof Result.Changes changes && changes.changes().isEmpty()) {
-            waiting.watch = waiting.watch.from(changes.revision());
-            return false;
+    /** Returns the watches that the changes since the last check may end. If those changes were discarded, that is every watch. */
+    private Set<Waiting> affected(long applied, Function<Watch, Result> store) {
+        Set<Waiting> affected = inOrderOfArrival(unchecked);
+        for (long after = seen; after < applied; ) {
+            if (!(store.apply(new Watch(Bytes.EMPTY, after, KvOperation.PAGE_MAX, 0)) instanceof Result.Changes page)) {
+                return inOrderOfArrival(byDeadline);
+            }
+            page.changes().forEach(change -> byPrefix.forEachMatch(change.key(), affected::add));
+            after = page.changes().isEmpty() ? applied : page.revision();
         }
-        answers.add(waiting.reply, new KvReply.Done(waiting.id, result));
-        return true;
+        return affected;
+    }
+
+    /** Returns the part of a watch that no check has covered yet. */
+    private Watch rest(Waiting waiting) {
+        return unchecked.contains(waiting) || waiting.watch.after() >= seen ? waiting.watch : waiting.watch.from(seen);
     }
 
     /** Replies with an empty list of changes to the watches that have timed out. */
     void expire(long now) {
-        end(waiting -> waiting.deadline <= now);
+        if (!byDeadline.isEmpty() && byDeadline.first().deadline <= now) {
+            endWithoutChanges(byDeadline.stream()
+                    .takeWhile(waiting -> waiting.deadline <= now)
+                    .toList());
+        }
     }
 
     /** Ends the watch of a client that has disconnected. */
     void leave(RequestId id) {
-        end(waiting -> waiting.id.equals(id));
+        endWithoutChanges(
+                byDeadline.stream().filter(waiting -> waiting.id.equals(id)).toList());
     }
 
-    private void end(Predicate<Waiting> isOver) {
-        all.removeIf(waiting -> {
-            if (!isOver.test(waiting)) {
-                return false;
-            }
-            Result nothing = new Result.Changes(List.of(), waiting.watch.after());
-            answers.add(waiting.reply, new KvReply.Done(waiting.id, nothing));
-            return true;
-        });
+    private void endWithoutChanges(List<Waiting> watches) {
+        for (Waiting waiting : inOrderOfArrival(watches)) {
+            end(
+                    waiting,
+                    new KvReply.Done(
+                            waiting.id,
+                            new Result.Changes(List.of(), rest(waiting).after())));
+        }
     }
 
     void refuseAll() {
-        all.forEach(
-                waiting -> answers.add(waiting.reply, new KvReply.Refused(waiting.id, KvReply.Reason.STOPPED, null)));
-        all.clear();
+        for (Waiting waiting : inOrderOfArrival(byDeadline)) {
+            end(waiting, new KvReply.Refused(waiting.id, KvReply.Reason.STOPPED, null));
+        }
+    }
+
+    private void end(Waiting waiting, KvReply reply) {
+        byDeadline.remove(waiting);
+        byPrefix.remove(waiting.watch.prefix(), waiting);
+        unchecked.remove(waiting);
+        answers.add(waiting.reply, reply);
+    }
+
+    private static Set<Waiting> inOrderOfArrival(Collection<Waiting> watches) {
+        Set<Waiting> sorted = new TreeSet<>(BY_ARRIVAL);
+        sorted.addAll(watches);
+        return sorted;
     }
 }

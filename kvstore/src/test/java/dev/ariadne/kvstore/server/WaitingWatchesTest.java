@@ -21,22 +21,38 @@ class WaitingWatchesTest {
     private final List<Watch> looks = new ArrayList<>();
 
     @Test
-    void watch_waits_for_a_change_and_never_scans_a_revision_twice() {
-        watches.add(new RequestId(1, 1), new Watch(Bytes.EMPTY, 3, 10, 100), 100, replies::add);
+    void watch_is_checked_only_after_its_arrival_and_after_a_matching_change() {
+        Bytes prefix = Bytes.utf8("a");
+        watches.add(new RequestId(1, 1), new Watch(prefix, 3, 10, 100), 100, replies::add);
         look(5, new Changes(List.of(), 5));
         look(5, new Changes(List.of(), 5));
-        look(6, new Changes(List.of(), 6));
-        assertThat(looks).extracting(Watch::after).containsExactly(3L, 5L);
+        look(6, new Changes(List.of(new Change(Bytes.utf8("b"), null, 6)), 6));
         assertThat(replies).isEmpty();
-        Changes news = new Changes(List.of(new Change(Bytes.EMPTY, null, 7)), 7);
+        Changes news = new Changes(List.of(new Change(Bytes.utf8("ab"), null, 7)), 7);
         look(7, news);
+        assertThat(looks)
+                .filteredOn(watch -> watch.prefix().equals(prefix))
+                .extracting(Watch::after)
+                .containsExactly(3L, 6L);
         assertThat(Replies.result(replies)).isEqualTo(news);
         assertThat(watches.size()).isZero();
     }
 
     @Test
+    void change_on_a_later_page_ends_the_watch() {
+        watches.add(new RequestId(1, 1), new Watch(Bytes.utf8("a"), 3, 10, 100), 100, replies::add);
+        look(5, new Changes(List.of(), 5));
+        Changes first = new Changes(List.of(new Change(Bytes.utf8("b"), null, 6)), 6);
+        Changes second = new Changes(List.of(new Change(Bytes.utf8("a"), null, 7)), 7);
+        watches.look(7, watch -> watch.prefix().isEmpty() && watch.after() == 5 ? first : second);
+        answers.deliver();
+        assertThat(Replies.result(replies)).isEqualTo(second);
+    }
+
+    @Test
     void watch_ends_if_its_changes_are_discarded_while_it_waits() {
         watches.add(new RequestId(1, 1), new Watch(Bytes.EMPTY, 3, 10, 100), 100, replies::add);
+        look(5, new Changes(List.of(), 5));
         look(50, new Result.Forgotten(40));
         assertThat(Replies.result(replies)).isEqualTo(new Result.Forgotten(40));
     }
