@@ -9,7 +9,7 @@ known=$(revision $u1/v1/kv/lock)
 for i in $(seq 30); do put $u1/v1/kv/later$i x >/dev/null; done
 old=$(curl -s -X POST $u1/v1/sessions | tr -dc 0-9)
 stop 1 2 3
-for i in 1 2 3; do "$ariadne" restore backup --cluster $cluster --id $i --data restored-$i >/dev/null || exit 1; done
+for i in 1 2 3; do "$ariadne" restore backup --cluster $cluster --id $i --name drill --data restored-$i >/dev/null || exit 1; done
 for i in 1 2 3; do node $i --data restored-$i; done; ready $u1 $u2 $u3
 
 (sleep 2; for i in 1 2 3; do put $u1/v1/kv/lock new$i >/dev/null; done) & writer=$!

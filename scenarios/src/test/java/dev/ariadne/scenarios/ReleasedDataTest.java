@@ -107,7 +107,7 @@ class ReleasedDataTest {
         addClient(sim, files, () -> {
             checkStore("node-", expected);
             for (int id = 1; id <= PEERS.size(); id++) {
-                Backup.read(Path.of("backup")).restore(id, PEERS, "", Path.of("restored-" + id));
+                Backup.read(Path.of("backup")).restore(id, PEERS, "drill", Path.of("restored-" + id));
             }
             checkStore("restored-", expected);
         });

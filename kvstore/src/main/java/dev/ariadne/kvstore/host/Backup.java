@@ -12,6 +12,7 @@ import dev.ariadne.raft.wiring.BackupFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * A copy of the whole store at one revision. A backup file has the same format as the response to
@@ -22,19 +23,22 @@ import java.util.List;
  */
 public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state) {
     /**
-     * Reads and verifies a backup file.
+     * Reads a backup file into memory, and verifies it. See {@link BackupFile} for a file that exceeds the heap.
      *
      * @throws IOException with a one-line message that locates the corruption, if the file is invalid
      */
     public static Backup read(Path file) throws IOException {
         return BackupFiles.read(file, contents -> {
             KvState state = KvState.read(contents.pieces());
-            if (state.applied() != contents.meta().index()) {
-                throw new CodecException("its state ends at entry " + state.applied() + ", but its header says "
-                        + contents.meta().last());
-            }
+            checkEnd(state.applied(), contents.meta());
             return new Backup(file, contents.clusterId(), contents.meta(), state);
         });
+    }
+
+    static void checkEnd(long applied, Snapshot header) throws CodecException {
+        if (applied != header.index()) {
+            throw new CodecException("its state ends at entry " + applied + ", but its header says " + header.last());
+        }
     }
 
     /**
@@ -45,11 +49,24 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
      * because a client may have received an acknowledgement for it. The backup may therefore contain writes that were
      * never acknowledged. It lacks the writes that had not reached this node.
      *
-     * @param sessionsMax the session limit of the old cluster
-     * @throws IOException with a one-line message if the directory cannot be used
+     * @throws IOException with a one-line message if the directory cannot be used, or does not record its session limit
+     */
+    public static Backup ofNode(Path directory) throws IOException {
+        return ofNode(directory, OptionalInt.empty());
+    }
+
+    /**
+     * Like {@link #ofNode(Path)}, for a directory that may not record its session limit.
+     *
+     * @param sessionsMax the session limit of the old cluster, which must not contradict the directory
      */
     public static Backup ofNode(Path directory, int sessionsMax) throws IOException {
+        return ofNode(directory, OptionalInt.of(sessionsMax));
+    }
+
+    private static Backup ofNode(Path directory, OptionalInt stated) throws IOException {
         return BackupFiles.readStoppedNode(directory, (disk, image) -> {
+            int sessionsMax = SessionLimit.ofStoppedNode(directory, disk, image, stated);
             KvState state = NewCluster.state(disk, image, image.last().index(), sessionsMax);
             Snapshot last = new Snapshot(
                     image.last(),
@@ -67,7 +84,7 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
      * @param id the ID of the node, starting at 1
      * @param cluster the peer addresses of the new cluster's nodes, in the order of their IDs
      * @param name distinguishes the new cluster from another one that was restored from this backup with the same
-     *     addresses
+     *     addresses. It may be empty only for a cluster of one node.
      * @throws IOException with a one-line message if formatting fails or the directory is not empty
      */
     public void restore(int id, List<Address> cluster, String name, Path directory) throws IOException {

@@ -14,8 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** Downloads a {@link Backup} from a node. */
+/** Downloads a backup from a node. */
 public final class BackupCall {
     private static final Duration CONNECTING_MAX = Duration.ofSeconds(5);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
@@ -49,16 +52,17 @@ public final class BackupCall {
 
     /**
      * Downloads the backup to a file. The file appears under its final name only when it is complete, verified and
-     * synced.
+     * synced. The data never has to fit into the heap.
      *
      * @throws IOException with a one-line message if the file already exists or the download fails
      */
-    public Backup into(Path file) throws IOException {
+    public BackupFile into(Path file) throws IOException {
+        AtomicReference<@Nullable BackupFile> verified = new AtomicReference<>();
         BackupFiles.create(file, temporary -> {
             fetch(temporary);
-            Backup.read(temporary);
+            verified.set(BackupFile.verify(temporary));
         });
-        return Backup.read(file);
+        return Objects.requireNonNull(verified.get()).renamedTo(file);
     }
 
     private void fetch(Path to) throws IOException {

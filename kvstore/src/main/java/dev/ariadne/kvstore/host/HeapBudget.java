@@ -26,6 +26,7 @@ public record HeapBudget(long heapBytes) {
     /**
      * Returns the quota, which lets three copies of the data fit into half of the heap. A follower that installs a
      * snapshot holds the old state, the snapshot and the new state. A node that serves two backups holds two old states.
+     * The log may occupy as much as a fourth copy.
      */
     public long quotaBytes() {
         return Math.max(1, (heapBytes - BASE_BYTES) / 6 / MIB) * MIB;
@@ -44,25 +45,26 @@ public record HeapBudget(long heapBytes) {
         long snapshotEveryBytes = share(32, 2, 64);
         long segmentBytes = share(64, 1, 16); // recovery reads whole segments
         return new RaftNodeConfig(
-                base.tickNanos(),
-                base.electionTicks(),
-                base.heartbeatTicks(),
-                base.preVote(),
-                base.checkQuorum(),
-                base.readOption(),
-                base.leaseDriftTicks(),
-                base.forwardProposals(),
-                new Limits(
-                        limits.messageBytes(),
-                        limits.inflightMessages(),
-                        INFLIGHT_BYTES,
-                        limits.applyBytes(),
-                        uncommittedBytes),
-                base.snapshotEveryEntries(),
-                snapshotEveryBytes,
-                base.catchUpEntries(),
-                base.chunkBytes(),
-                new WalOptions(segmentBytes));
+                        base.tickNanos(),
+                        base.electionTicks(),
+                        base.heartbeatTicks(),
+                        base.preVote(),
+                        base.checkQuorum(),
+                        base.readOption(),
+                        base.leaseDriftTicks(),
+                        base.forwardProposals(),
+                        new Limits(
+                                limits.messageBytes(),
+                                limits.inflightMessages(),
+                                INFLIGHT_BYTES,
+                                limits.applyBytes(),
+                                uncommittedBytes),
+                        base.snapshotEveryEntries(),
+                        snapshotEveryBytes,
+                        base.catchUpEntries(),
+                        base.chunkBytes(),
+                        new WalOptions(segmentBytes))
+                .withLogGrowthBytesMax(quotaBytes());
     }
 
     private long share(int divisor, long mibMin, long mibMax) {

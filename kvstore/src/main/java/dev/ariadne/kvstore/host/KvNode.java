@@ -139,9 +139,7 @@ public final class KvNode implements Closeable {
         view = new NodeView(server, host);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
         log.recovered(server.node());
-        if (server.node().snapshotIndex() == 0) {
-            SessionLimitNote.check(config.data(), config.server().sessionsMax(), refusals);
-        }
+        SessionLimit.require(config.server().sessionsMax(), server.node(), config.data(), refusals);
         StoreFormat format = new StoreFormat(server.node(), host);
         PeerCalls peers = new PeerCalls(
                 http.loops(), transport::clientAddress, config.security().accessTo(transport::clientAddress), refusals);

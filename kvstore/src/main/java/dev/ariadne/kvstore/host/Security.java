@@ -5,6 +5,7 @@ import static java.nio.file.Files.getPosixFilePermissions;
 import static java.nio.file.Files.mismatch;
 
 import dev.ariadne.kvstore.internal.http.AccessControl;
+import dev.ariadne.kvstore.internal.http.BrowserGuard;
 import dev.ariadne.kvstore.internal.http.ServerSecurity;
 import dev.ariadne.kvstore.internal.http.Tokens;
 import dev.ariadne.raft.host.Address;
@@ -46,7 +47,8 @@ public final class Security {
      * @param clientCa the CA that signs client certificates. A client with such a certificate needs no token.
      * @param tokens the bearer tokens of clients
      * @param adminTokens the bearer tokens of administrators
-     * @param insecure whether the node may listen on a non-loopback address without authentication
+     * @param insecure whether the node may start with unsafe settings, such as a non-loopback address without
+     *     authentication
      */
     public record Files(
             @Nullable Path peerCert,
@@ -128,45 +130,52 @@ public final class Security {
     }
 
     /**
-     * Checks that each non-loopback address requires authentication, unless {@code insecure} is set.
+     * Checks that the settings are safe, unless {@code insecure} is set.
      *
      * @throws IOException with a one-line message that names the missing options
      */
     void requireFor(Address others, Address clientsAddress) throws IOException {
-        if (!files.insecure() && peers == null && !isLoopback(others)) {
-            throw new IOException(
-                    "listening at " + others + " would let any host connect as a cluster member: set --peer-cert,"
-                            + " --peer-key and --peer-ca, or pass --insecure");
-        }
-        if (!files.insecure() && users.isEmpty() && !asksForCertificates() && !isLoopback(clientsAddress)) {
-            throw new IOException(
-                    "listening at " + clientsAddress + " would let any host read and write: set --token-file, or"
-                            + " --tls-cert, --tls-key and --client-ca, or pass --insecure");
+        List<Risk> risks = files.insecure() ? List.of() : risks(others, clientsAddress);
+        if (!risks.isEmpty()) {
+            throw new IOException(risks.get(0).danger() + ": " + risks.get(0).remedy() + ", or pass --insecure");
         }
     }
 
-    /** Returns one line for each setting that is permitted, but unsafe. */
+    /** Returns one line for each unsafe setting that {@code insecure} permits. */
     List<String> warnings(Address others, Address clientsAddress) {
-        List<String> lines = new ArrayList<>();
+        return risks(others, clientsAddress).stream()
+                .map(risk -> "--insecure permits an unsafe setting: " + risk.danger() + "; " + risk.remedy())
+                .toList();
+    }
+
+    private record Risk(String danger, String remedy) {}
+
+    private List<Risk> risks(Address others, Address clientsAddress) {
+        List<Risk> risks = new ArrayList<>();
         if (peers == null && !isLoopback(others)) {
-            lines.add("--insecure lets any host that reaches " + others + " act as a member; set --peer-cert");
+            risks.add(new Risk(
+                    "listening at " + others + " would let any host connect as a cluster member",
+                    "set --peer-cert, --peer-key and --peer-ca"));
         }
         if (!isLoopback(clientsAddress)) {
             if (users.isEmpty() && !asksForCertificates()) {
-                lines.add("--insecure lets any host that reaches " + clientsAddress
-                        + " read and write; set --token-file");
+                risks.add(new Risk(
+                        "listening at " + clientsAddress + " would let any host read and write",
+                        "set --tls-cert and --tls-key, and either --token-file or --client-ca"));
             }
             if (clients == null && access.token() != null) {
-                lines.add("tokens cross the network without TLS; set --tls-cert and --tls-key");
+                risks.add(new Risk(
+                        "listening at " + clientsAddress + " would send tokens over the network without TLS",
+                        "set --tls-cert and --tls-key"));
             }
         }
         for (Path secret : new LinkedHashSet<>(
                 Arrays.asList(files.peerKey(), files.tlsKey(), files.tokens(), files.adminTokens()))) {
             if (secret != null && isReadableByAll(secret)) {
-                lines.add("the mode of " + secret + " lets all users read that secret; use chmod o-rw");
+                risks.add(new Risk("the mode of " + secret + " lets all users read that secret", "use chmod o-rw"));
             }
         }
-        return lines;
+        return risks;
     }
 
     private static boolean isReadableByAll(Path file) {
@@ -201,8 +210,11 @@ public final class Security {
     /** Returns the settings of an HTTP server that listens at the given address. */
     @Internal
     public ServerSecurity forServerAt(Address address) {
-        AccessControl control = new AccessControl(users, administrators, asksForCertificates(), isLoopback(address));
-        return new ServerSecurity(clients, asksForCertificates(), control);
+        boolean isLoopback = isLoopback(address);
+        AccessControl control = new AccessControl(users, administrators, asksForCertificates(), isLoopback);
+        boolean checksHost = isLoopback && clients == null && !files.insecure();
+        BrowserGuard browsers = checksHost ? BrowserGuard.onLoopback(address.host()) : BrowserGuard.ANY_HOST;
+        return new ServerSecurity(clients, asksForCertificates(), control, browsers);
     }
 
     /** Returns the credentials for requests to other nodes, which are assumed to have the same settings. */

@@ -15,19 +15,23 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.pcollections.TreePMap;
 
 /**
  * Encodes and decodes a {@link KvState}. A snapshot is a sequence of {@link Sealed} forms: a header with the counts,
  * then the key-value pairs, then the sessions, each in ascending order. Equal states produce identical bytes.
  */
-final class KvSnapshot {
+@Internal
+public final class KvSnapshot {
     private static final char HEADER = 'H';
     private static final char PAIR = 'P';
     private static final char SESSION = 'S';
 
-    private record Header(long applied, long digest, int sessionsMax, int pairs, int sessions) {
-        Header {
+    /** The first record of a snapshot, with the numbers of pairs and sessions that follow. */
+    public record Header(long applied, long digest, int sessionsMax, int pairs, int sessions) {
+        public Header {
             checkArgument(
                     applied >= 0 && pairs >= 0 && sessions >= 0,
                     "negative numbers: %s, %s, %s",
@@ -63,16 +67,39 @@ final class KvSnapshot {
     }
 
     static KvState read(Iterator<Bytes> pieces) throws CodecException {
-        PieceReader in = new PieceReader(pieces);
-        Header header = Sealed.open(HEADER, in.next(), KvSnapshot::decodeHeader);
         TreeMap<Bytes, Stored> map = new TreeMap<>();
+        TreeMap<Long, Session> byId = new TreeMap<>();
+        Header header = scan(pieces, map::put, byId::put);
+        Sessions sessions = Sessions.none(header.sessionsMax());
+        for (Map.Entry<Long, Session> session : byId.entrySet()) {
+            sessions = sessions.with(session.getKey(), session.getValue());
+        }
+        return new KvState(header.applied(), header.digest(), TreePMap.fromSortedMap(map), sessions);
+    }
+
+    /** Decodes only the header. */
+    public static Header header(Iterator<Bytes> pieces) throws CodecException {
+        return header(new PieceReader(pieces));
+    }
+
+    private static Header header(PieceReader in) throws CodecException {
+        return Sealed.open(HEADER, in.next(), KvSnapshot::decodeHeader);
+    }
+
+    /** Verifies a snapshot, and passes its pairs and then its sessions to the callbacks, without keeping them in memory. */
+    public static Header scan(
+            Iterator<Bytes> pieces, BiConsumer<Bytes, Stored> pairs, BiConsumer<Long, Session> sessions)
+            throws CodecException {
+        PieceReader in = new PieceReader(pieces);
+        Header header = header(in);
+        Bytes lastKey = null;
         for (int i = 0; i < header.pairs(); i++) {
             Pair pair = Sealed.open(PAIR, in.next(), KvSnapshot::decodePair);
-            check(map.isEmpty() || map.lastKey().compareTo(pair.key()) < 0, "a key is out of order");
+            check(lastKey == null || lastKey.compareTo(pair.key()) < 0, "a key is out of order");
             check(pair.stored().revision() <= header.applied(), "a key was set after the end");
-            map.put(pair.key(), pair.stored());
+            lastKey = pair.key();
+            pairs.accept(pair.key(), pair.stored());
         }
-        Sessions sessions = Sessions.none(header.sessionsMax());
         TreeSet<Long> lastUses = new TreeSet<>();
         long last = 0;
         for (int i = 0; i < header.sessions(); i++) {
@@ -81,10 +108,10 @@ final class KvSnapshot {
             check(named.session().lastUse() <= header.applied(), "a session was used after the end");
             check(lastUses.add(named.session().lastUse()), "one entry has used two sessions");
             last = named.id();
-            sessions = sessions.with(named.id(), named.session());
+            sessions.accept(named.id(), named.session());
         }
         check(!in.hasNext(), "there is more after the last session");
-        return new KvState(header.applied(), header.digest(), TreePMap.fromSortedMap(map), sessions);
+        return header;
     }
 
     private static Bytes encodeHeader(KvState state) {

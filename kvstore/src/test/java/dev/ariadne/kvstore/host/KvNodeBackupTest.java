@@ -28,19 +28,23 @@ class KvNodeBackupTest extends KvNodeFixture {
                     .isEqualTo("204 ");
         }
         Path file = temporary.resolve("backup");
-        Backup backup = BackupCall.to(nodes.get(2).clients()).into(file);
+        BackupFile downloaded = BackupCall.to(nodes.get(2).clients()).into(file);
+        assertThat(downloaded).isEqualTo(BackupFile.verify(file));
+        Backup backup = Backup.read(file);
         assertThat(ask(1, "PUT", "/v1/kv/later", "v")).isEqualTo("204 ");
         assertThat(backup.state().map()).hasSize(30).doesNotContainKey(Bytes.utf8("later"));
         stop_all();
         nodes.clear();
 
         choose_ports();
-        restore(file, "");
+        restore(file, "drill");
         startThree();
         assertThat(ask(3, "GET", "/v1/kv/k29", "")).isEqualTo("200 " + "v".repeat(10_000));
         assertThat(ask(1, "GET", "/v1/kv/later", "")).startsWith("404 ");
         assertThat(ask(2, "PUT", "/v1/kv/later", "again")).isEqualTo("204 ");
-        Backup second = BackupCall.to(nodes.get(1).clients()).into(temporary.resolve("second"));
+        Backup second = Backup.read(BackupCall.to(nodes.get(1).clients())
+                .into(temporary.resolve("second"))
+                .file());
         assertThat(second.clusterId()).isNotEqualTo(backup.clusterId());
         assertThat(second.snapshot().index()).isGreaterThan(backup.snapshot().index());
         assertThat(second.state().map().get(Bytes.utf8("k0")))
@@ -58,7 +62,7 @@ class KvNodeBackupTest extends KvNodeFixture {
         List<Long> sessions = new ArrayList<>();
         for (String key : List.of("first", "second")) {
             stop_all();
-            restore(file, "");
+            restore(file, "drill");
             startThree();
             List<Long> old = List.copyOf(sessions);
             for (int i = 0; i < 10; i++) {
@@ -87,7 +91,7 @@ class KvNodeBackupTest extends KvNodeFixture {
             stop_all();
             nodes.clear();
             cluster = three.subList(0, size);
-            restore(file, "");
+            restore(file, "drill");
             for (int id = 1; id <= size; id++) {
                 start(id);
             }
@@ -98,7 +102,7 @@ class KvNodeBackupTest extends KvNodeFixture {
 
     @Test
     void watch_from_a_restore_that_is_a_minute_newer_is_rejected() throws Exception {
-        restore(smallBackup(), "");
+        restore(smallBackup(), "drill");
         start(1);
         long revision = send(1, "PUT", "/v1/kv/k", "v")
                 .headers()
@@ -109,6 +113,15 @@ class KvNodeBackupTest extends KvNodeFixture {
                 .startsWith("200 ");
         assertThat(ask(1, "GET", "/v1/watch?wait=0&after=" + (revision + 60_000_000), ""))
                 .startsWith("410 ");
+    }
+
+    @Test
+    void restore_to_several_nodes_needs_a_name() throws Exception {
+        List<Address> three = cluster;
+        Backup backup = Backup.read(smallBackup());
+        Path directory = temporary.resolve("restored");
+        assertThatThrownBy(() -> backup.restore(1, three, "", directory)).hasMessageContaining("needs a cluster name");
+        assertThat(directory).doesNotExist();
     }
 
     private long openSession() throws Exception {
@@ -157,9 +170,7 @@ class KvNodeBackupTest extends KvNodeFixture {
             try {
                 return BackupCall.to(nodes.get(1).clients())
                                 .into(temporary.resolve("backup"))
-                                .state()
-                                .map()
-                                .size()
+                                .keys()
                         == 12;
             } catch (IOException busy) {
                 return false;
@@ -170,7 +181,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     @Test
     void restore_into_a_non_empty_directory_is_rejected() throws Exception {
         Path file = smallBackup();
-        assertThatThrownBy(() -> Backup.read(file).restore(1, cluster, "", data(1)))
+        assertThatThrownBy(() -> Backup.read(file).restore(1, cluster, "drill", data(1)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not empty");
     }
@@ -204,7 +215,8 @@ class KvNodeBackupTest extends KvNodeFixture {
         start(1);
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         Path file = temporary.resolve("backup");
-        KvState state = BackupCall.to(nodes.get(1).clients()).into(file).state();
+        BackupCall.to(nodes.get(1).clients()).into(file);
+        KvState state = Backup.read(file).state();
         assertThat(state.map()).containsKey(Bytes.utf8("k"));
         nodes.remove(1).close();
         return file;

@@ -78,7 +78,7 @@ class RestoredClusterAdviceTest extends KvNodeFixture {
     }
 
     private void restoreAndStart(int id) throws IOException {
-        backup.restore(id, cluster, "", data(id));
+        backup.restore(id, cluster, "drill", data(id));
         start(id);
     }
 

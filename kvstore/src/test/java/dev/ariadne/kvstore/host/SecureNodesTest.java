@@ -60,8 +60,8 @@ class SecureNodesTest extends KvNodeFixture {
         ours = new TestAuthority(temporary, "ours");
         trustingOurs = Access.of(ours.certificate(), null).tls();
         theirs = new TestAuthority(Files.createDirectory(temporary.resolve("elsewhere")), "ours");
-        Files.writeString(temporary.resolve("tokens"), USER + "\n");
-        Files.writeString(temporary.resolve("admin-tokens"), ADMIN + "\n");
+        TestAuthority.writeSecret(temporary.resolve("tokens"), USER + "\n");
+        TestAuthority.writeSecret(temporary.resolve("admin-tokens"), ADMIN + "\n");
     }
 
     private void startAll() throws IOException {
@@ -192,7 +192,8 @@ class SecureNodesTest extends KvNodeFixture {
         Address four = FreePorts.addresses(1).get(0);
         assertThat(ask(new Access(null, USER), 1, "POST", "/4", four.toString()))
                 .isEqualTo("204 ");
-        Path other = Files.writeString(temporary.resolve("other-tokens"), "0123456789abcdef-other\n");
+        Path other = temporary.resolve("other-tokens");
+        TestAuthority.writeSecret(other, "0123456789abcdef-other\n");
         refuses(
                 secured(joining(4, four, cluster), Security.of(files(null, null, null, other, false))),
                 "node 4 cannot join: the server at 127.0.0.1:");
@@ -386,8 +387,11 @@ class SecureNodesTest extends KvNodeFixture {
                 "listening at 0.0.0.0:0 would let any host connect as a cluster member: set --peer-cert, --peer-key and --peer-ca");
         refuses(
                 listening(here, everywhere, files(own.certificate(), own.key(), ca, null, false)),
-                "listening at 0.0.0.0:0 would let any host read and write: set --token-file, or --tls-cert, --tls-key and --client-ca");
-        start(listening(everywhere, everywhere, files(own.certificate(), own.key(), ca, tokens, false)));
+                "listening at 0.0.0.0:0 would let any host read and write: set --tls-cert and --tls-key, and either --token-file or --client-ca");
+        refuses(
+                listening(here, everywhere, files(own.certificate(), own.key(), ca, tokens, false)),
+                "listening at 0.0.0.0:0 would send tokens over the network without TLS: set --tls-cert and --tls-key, or pass --insecure");
+        start(secured(config(1, List.of(everywhere), everywhere), security(own)));
         stopAndWipe(1);
         start(listening(everywhere, everywhere, files(null, null, null, null, true)));
     }

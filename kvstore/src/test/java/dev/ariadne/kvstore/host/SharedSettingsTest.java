@@ -1,13 +1,14 @@
 package dev.ariadne.kvstore.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.kvstore.server.ServerConfig;
 import dev.ariadne.sim.junit.OnMachine;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** The warnings about settings that must be equal on all nodes, and at every start. */
+/** The settings that must be equal on all nodes, and at every start. */
 @OnMachine
 class SharedSettingsTest extends KvNodeFixture {
     @Test
@@ -28,14 +29,38 @@ class SharedSettingsTest extends KvNodeFixture {
     }
 
     @Test
-    void changed_session_limit_causes_a_warning_until_it_is_reverted() throws Exception {
+    void session_limit_cannot_change_after_the_first_write() throws Exception {
         cluster = cluster.subList(0, 1);
         startAndStop();
-        List<String> warnings = new ArrayList<>();
-        SessionLimitNote.check(data(1), 2, warnings::add);
-        start(1);
+        start(withSessions(2));
+        assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
+        nodes.remove(1).close();
 
-        assertThat(warnings).singleElement().asString().endsWith("restart with --sessions 10000");
-        assertThat(events.get(1).refusals).isEmpty();
+        refuses(withSessions(1), "--sessions is 1, but " + data(1) + " was written with 2");
+        start(withSessions(2));
+        assertThat(ask(1, "GET", "/v1/kv/k", "")).isEqualTo("200 v");
+    }
+
+    @Test
+    void restore_of_a_directory_uses_its_session_limit() throws Exception {
+        cluster = cluster.subList(0, 1);
+        start(withSessions(2));
+        assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
+        nodes.remove(1).close();
+
+        Backup backup = Backup.ofNode(data(1));
+        assertThat(backup.state().sessions().max()).isEqualTo(2);
+        assertThatThrownBy(() -> Backup.ofNode(data(1), 3)).hasMessageContaining("was written with 2");
+        backup.restore(1, cluster, "", data(2));
+        assertThat(Backup.ofNode(data(2)).state().sessions().max())
+                .as("the limit in a snapshot")
+                .isEqualTo(2);
+        Files.delete(data(1).resolve(".sessions"));
+        assertThatThrownBy(() -> Backup.ofNode(data(1))).hasMessageContaining("does not record its session limit");
+    }
+
+    private KvNodeConfig withSessions(int sessions) {
+        ServerConfig server = new ServerConfig(sessions, 100, 100, 1_000_000_000, 1_000_000_000);
+        return new KvNodeConfig(1, cluster.get(0), cluster, false, ANY_PORT, data(1), raft, server);
     }
 }

@@ -179,7 +179,7 @@ class KvMachineTest {
     void snapshot_with_a_different_session_limit_is_rejected() {
         assertThatThrownBy(
                         () -> new KvMachine(3, 10).restore(0, machine.snapshot().iterator()))
-                .hasMessage("snapshot at index 0: it allows 2 sessions, not 3");
+                .hasMessage("snapshot at index 0: it allows 2 sessions, not 3; use --sessions 2");
     }
 
     private void assertRefused(List<Bytes> pieces) {

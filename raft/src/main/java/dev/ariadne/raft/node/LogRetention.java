@@ -52,7 +52,8 @@ final class LogRetention {
         return index;
     }
 
-    private long bytes(long from, long to) {
+    /** Returns the approximate size of the entries in {@code [from, to)}. */
+    long bytes(long from, long to) {
         return Entry.payloadSize(log.entries(from, to, Long.MAX_VALUE)) + (to - from) * ENTRY_OVERHEAD_BYTES;
     }
 }

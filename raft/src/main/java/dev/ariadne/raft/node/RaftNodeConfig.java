@@ -18,7 +18,7 @@ import java.time.Duration;
  *     at most 1 GiB in flight or uncommitted.
  * @param snapshotEveryEntries the number of applied entries after which the node takes a snapshot
  * @param snapshotEveryBytes the total size of applied entries after which the node takes a snapshot, even if it has
- *     applied fewer than {@code snapshotEveryEntries} entries. This limit bounds the log regardless of the entry size.
+ *     applied fewer than {@code snapshotEveryEntries} entries. This limit applies regardless of the entry size.
  *     Use {@code Long.MAX_VALUE} to count only entries.
  * @param catchUpEntries the number of entries kept in the log after a snapshot has covered them, so that a slightly
  *     lagging follower does not need the snapshot. Their size is limited to half of {@code snapshotEveryBytes}.
@@ -26,6 +26,8 @@ import java.time.Duration;
  * @param diskTimeout the time after which the node declares its disk hung if a single call has not returned
  * @param slowLeaderHandover whether a leader that is much slower than the other voters transfers its leadership. A
  *     leader with a full or hung disk resigns regardless of this setting.
+ * @param logGrowthBytesMax how far the interval between snapshots may grow with the state. A snapshot that is due waits
+ *     until the log occupies as much heap as the state, or this many bytes. Zero keeps the interval fixed.
  */
 public record RaftNodeConfig(
         long tickNanos,
@@ -43,11 +45,12 @@ public record RaftNodeConfig(
         int chunkBytes,
         WalOptions wal,
         Duration diskTimeout,
-        boolean slowLeaderHandover) {
+        boolean slowLeaderHandover,
+        long logGrowthBytesMax) {
     /**
      * The defaults: 100 ms ticks, an election timeout of 1 to 2 s, PreVote, CheckQuorum, lease reads on request with
      * 10% clock drift, 64 MiB in flight per follower, 64 MiB uncommitted, and a snapshot every 10,000 entries or 64
-     * MiB.
+     * MiB. That interval grows with the state, until the log occupies a sixth of this JVM's heap.
      */
     public static final RaftNodeConfig DEFAULT = new RaftNodeConfig(
             100_000_000L,
@@ -63,7 +66,10 @@ public record RaftNodeConfig(
             64 << 20,
             5_000,
             1 << 20,
-            WalOptions.DEFAULT);
+            WalOptions.DEFAULT,
+            Duration.ofSeconds(5),
+            true,
+            Runtime.getRuntime().maxMemory() / 6);
 
     public RaftNodeConfig {
         checkArgument(tickNanos > 0, "tickNanos is %s, but must be positive", tickNanos);
@@ -73,6 +79,7 @@ public record RaftNodeConfig(
         checkArgument(catchUpEntries >= 0, "catchUpEntries is %s, but must not be negative", catchUpEntries);
         checkArgument(chunkBytes > 0, "chunkBytes is %s, but must be positive", chunkBytes);
         checkArgument(diskTimeout.compareTo(Duration.ZERO) > 0, "diskTimeout is %s, but must be positive", diskTimeout);
+        checkArgument(logGrowthBytesMax >= 0, "logGrowthBytesMax is %s, but must not be negative", logGrowthBytesMax);
     }
 
     /** Creates a configuration with the default disk timeout of 5 s. */
@@ -145,26 +152,97 @@ public record RaftNodeConfig(
                 true);
     }
 
+    /** Creates a configuration with a fixed interval between snapshots. */
+    public RaftNodeConfig(
+            long tickNanos,
+            int electionTicks,
+            int heartbeatTicks,
+            boolean preVote,
+            boolean checkQuorum,
+            ReadOption readOption,
+            int leaseDriftTicks,
+            boolean forwardProposals,
+            Limits limits,
+            long snapshotEveryEntries,
+            long snapshotEveryBytes,
+            long catchUpEntries,
+            int chunkBytes,
+            WalOptions wal,
+            Duration diskTimeout,
+            boolean slowLeaderHandover) {
+        this(
+                tickNanos,
+                electionTicks,
+                heartbeatTicks,
+                preVote,
+                checkQuorum,
+                readOption,
+                leaseDriftTicks,
+                forwardProposals,
+                limits,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                chunkBytes,
+                wal,
+                diskTimeout,
+                slowLeaderHandover,
+                0);
+    }
+
     /** Returns a copy with the given {@code slowLeaderHandover}. */
     public RaftNodeConfig withSlowLeaderHandover(boolean enabled) {
-        return copy(tickNanos, snapshotEveryEntries, snapshotEveryBytes, catchUpEntries, diskTimeout, enabled);
+        return copy(
+                tickNanos,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                diskTimeout,
+                enabled,
+                logGrowthBytesMax);
     }
 
     /** Returns a copy with the given {@code diskTimeout}. */
     public RaftNodeConfig withDiskTimeout(Duration timeout) {
-        return copy(tickNanos, snapshotEveryEntries, snapshotEveryBytes, catchUpEntries, timeout, slowLeaderHandover);
+        return copy(
+                tickNanos,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                timeout,
+                slowLeaderHandover,
+                logGrowthBytesMax);
     }
 
     public RaftNodeConfig withTickNanos(long nanos) {
-        return copy(nanos, snapshotEveryEntries, snapshotEveryBytes, catchUpEntries, diskTimeout, slowLeaderHandover);
+        return copy(
+                nanos,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                diskTimeout,
+                slowLeaderHandover,
+                logGrowthBytesMax);
     }
 
     /**
      * Returns a copy with the given {@code snapshotEveryEntries}, {@code snapshotEveryBytes} and
-     * {@code catchUpEntries}.
+     * {@code catchUpEntries}. Its interval between snapshots is fixed.
      */
     public RaftNodeConfig withSnapshots(long everyEntries, long everyBytes, long catchUp) {
-        return copy(tickNanos, everyEntries, everyBytes, catchUp, diskTimeout, slowLeaderHandover);
+        return copy(tickNanos, everyEntries, everyBytes, catchUp, diskTimeout, slowLeaderHandover, 0);
+    }
+
+    /** Returns a copy with the given {@code logGrowthBytesMax}. Call this after {@link #withSnapshots}. */
+    public RaftNodeConfig withLogGrowthBytesMax(long bytes) {
+        return copy(
+                tickNanos,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                diskTimeout,
+                slowLeaderHandover,
+                bytes);
     }
 
     /** Builds a copy that has the given settings, and takes all other settings from this configuration. */
@@ -174,7 +252,8 @@ public record RaftNodeConfig(
             long snapshotEveryBytes,
             long catchUpEntries,
             Duration diskTimeout,
-            boolean slowLeaderHandover) {
+            boolean slowLeaderHandover,
+            long logGrowthBytesMax) {
         return new RaftNodeConfig(
                 tickNanos,
                 electionTicks,
@@ -191,7 +270,8 @@ public record RaftNodeConfig(
                 chunkBytes,
                 wal,
                 diskTimeout,
-                slowLeaderHandover);
+                slowLeaderHandover,
+                logGrowthBytesMax);
     }
 
     long diskTimeoutNanos() {

@@ -4,8 +4,17 @@ import dev.ariadne.raft.core.RawNode;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.MemoryLog;
 
-/** Decides when the node takes a snapshot, and how much of the log it discards afterwards. */
+/**
+ * Decides when the node takes a snapshot, and how much of the log it discards afterwards.
+ *
+ * <p>A snapshot writes the whole state, so a fixed interval makes the cost of loading data quadratic. A snapshot that is
+ * due therefore waits until the log occupies as much heap as the state did at the previous snapshot. A growing state
+ * then roughly doubles between two snapshots, and all snapshots together are about twice as large as the last one.
+ */
 final class SnapshotPolicy {
+    /** The heap that an entry occupies in addition to its encoded size. */
+    private static final int ENTRY_HEAP_BYTES = 96;
+
     private final RaftNodeConfig config;
     private final RawNode raw;
     private final MemoryLog log;
@@ -22,6 +31,12 @@ final class SnapshotPolicy {
     private long bytesSinceSnapshot;
 
     private long bytesSinceSaving;
+
+    /** The heap that the entries after the newest snapshot must occupy before the next snapshot starts. */
+    private long logBytesMin;
+
+    /** The state machine's estimate of its heap, for the snapshot that is being written. */
+    private long savingHeapBytes;
 
     /** Ticks to wait before the next snapshot, after one was abandoned because the disk was full. */
     private int pauseTicks;
@@ -42,8 +57,10 @@ final class SnapshotPolicy {
     boolean isDueAfter(Entry entry) {
         bytesSinceSnapshot += entry.size();
         bytesSinceSaving += entry.size();
-        boolean isDue = entry.index() - log.snapshot().index() >= config.snapshotEveryEntries()
-                || bytesSinceSnapshot >= config.snapshotEveryBytes()
+        long entries = entry.index() - log.snapshot().index();
+        boolean isIntervalOver =
+                entries >= config.snapshotEveryEntries() || bytesSinceSnapshot >= config.snapshotEveryBytes();
+        boolean isDue = (isIntervalOver && bytesSinceSnapshot + entries * ENTRY_HEAP_BYTES >= logBytesMin)
                 || buggify.at("raft.snapshot-now");
         return isDue && mayStart();
     }
@@ -58,8 +75,9 @@ final class SnapshotPolicy {
         return !saving && pauseTicks == 0;
     }
 
-    void started() {
+    void started(long heapBytes) {
         saving = true;
+        savingHeapBytes = heapBytes;
         bytesSinceSaving = 0;
     }
 
@@ -68,19 +86,29 @@ final class SnapshotPolicy {
         pauseTicks = config.electionTicks();
     }
 
-    /** Records that a snapshot from the leader has replaced the log. */
-    void installed() {
+    /** Records that the state machine has restored a snapshot of the given size, from the disk or from the leader. */
+    void restored(long bytes, long heapBytes) {
         bytesSinceSnapshot = 0;
+        logBytesMin = logBytesFor(bytes, heapBytes);
+    }
+
+    private long logBytesFor(long snapshotBytes, long heapBytes) {
+        return Math.min(Math.max(snapshotBytes, heapBytes), config.logGrowthBytesMax());
     }
 
     /** Records a durable snapshot of the given size, and returns the index up to which the log may be compacted. */
     long saved(long index, long bytes) {
         saving = false;
         bytesSinceSnapshot = bytesSinceSaving;
+        logBytesMin = logBytesFor(bytes, savingHeapBytes);
         if (buggify.at("raft.compact-all")) {
             return index;
         }
         long wanted = Math.max(index - config.catchUpEntries(), log.excess(index, config.snapshotEveryBytes() / 2));
-        return retention.compactable(wanted, bytes, raw.status().progress());
+        long compactable = retention.compactable(wanted, bytes, raw.status().progress());
+        if (compactable < wanted) { // the entries that a follower retains stay in the heap until the next snapshot
+            logBytesMin -= retention.bytes(compactable + 1, wanted + 1);
+        }
+        return compactable;
     }
 }

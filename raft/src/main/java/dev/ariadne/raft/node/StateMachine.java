@@ -34,6 +34,14 @@ public interface StateMachine {
     }
 
     /**
+     * Returns an estimate of the heap that the state occupies, or zero if the size of its snapshot is the best estimate.
+     * The log may grow to this size between two snapshots; see {@link RaftNodeConfig#logGrowthBytesMax}.
+     */
+    default long heapBytes() {
+        return 0;
+    }
+
+    /**
      * Called when a read requested with {@link RaftNode#read} may be served. Every entry that was known to be committed
      * at the time of the request has been applied.
      */

@@ -48,7 +48,7 @@ public final class Backups {
 
     private Backups() {}
 
-    /** Restores a backup with an empty cluster name. See {@link #restore(Path, Path, int, List, String)}. */
+    /** Restores a backup to a cluster of one node, which needs no name. See {@link #restore(Path, Path, int, List, String)}. */
     public static void restore(Path backup, Path directory, int id, List<String> members) throws IOException {
         restore(backup, directory, id, members, "");
     }
@@ -61,7 +61,7 @@ public final class Backups {
      * @param directory a missing or empty directory, whose parent must exist
      * @param id the position of the node in {@code members}, starting at 1
      * @param clusterName distinguishes this cluster from others that were restored from the same backup with the same
-     *     members. Use a new name each time.
+     *     members. Use a new name each time. It may be empty only for a cluster of one node.
      * @throws IOException with a one-line message if the backup is corrupt or the directory cannot be used
      */
     public static void restore(Path backup, Path directory, int id, List<String> members, String clusterName)

@@ -16,11 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class Reads {
     private record Read<T extends @Nullable Object>(long round, Request<T> request, Supplier<T> query) {
         void serve() {
-            try {
-                request.complete(query.get());
-            } catch (Throwable e) { // a query does not change the state, so the replica can continue
-                request.fail(Reason.QUERY_FAILED, "the query threw " + e, e);
-            }
+            runQuery(request, query);
+        }
+    }
+
+    static <T extends @Nullable Object> void runQuery(Request<T> request, Supplier<T> query) {
+        try {
+            request.complete(query.get());
+        } catch (Throwable e) { // a query does not change the state, so the replica can continue
+            request.fail(Reason.QUERY_FAILED, "the query threw " + e, e);
         }
     }
 

@@ -214,6 +214,16 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         return service.read(() -> query.apply(state));
     }
 
+    /**
+     * Like {@link #read}, but reads the state that this node has applied so far, without a leader or a quorum. The result
+     * may lack any number of completed commands, even those of the caller. It never includes an uncommitted command.
+     * After a restart, it may be older than an earlier result from this node.
+     */
+    public <T extends @Nullable Object> CompletableFuture<T> readStale(Function<? super S, ? extends T> query) {
+        Objects.requireNonNull(query, "query");
+        return service.readStale(() -> query.apply(state));
+    }
+
     /** Reads the membership linearizably, on any member. */
     public CompletableFuture<List<Member>> members() {
         return service.members();
@@ -476,7 +486,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         private boolean holdsFormat;
         private @Nullable LongSupplier digest;
         private RaftNodeConfig raft = RaftNodeConfig.DEFAULT;
-        private Wire wire = Wire.PLAIN;
+        private @Nullable Wire wire;
         private Duration timeout = Duration.ofSeconds(5);
         private int maxPending = 10_000;
         private int maxSessions = 50_000;
@@ -517,7 +527,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         }
 
         /**
-         * Sets the number of log entries between two snapshots, and keeps half as many entries for lagging followers.
+         * Sets a fixed number of log entries between two snapshots, and keeps half as many entries for lagging followers.
          * This is a shorthand for {@link RaftNodeConfig#withSnapshots}, so call it after {@link #config}.
          */
         public Builder<S, R> snapshotEvery(long entries) {
@@ -572,7 +582,10 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
             return this;
         }
 
-        /** Selects plain TCP, which is the default, or {@link Wire#tls}. */
+        /**
+         * Selects {@link Wire#tls} or {@link Wire#PLAIN}. Without this call, the node uses plain TCP, and may listen only on
+         * loopback. With plain TCP, any host that reaches the node can act as a member.
+         */
         public Builder<S, R> wire(Wire connections) {
             wire = Objects.requireNonNull(connections, "connections");
             return this;
@@ -629,14 +642,29 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
          * Recovers or creates the node, and starts it. Only a joining node waits for a leader.
          *
          * @throws IllegalArgumentException if a new node is neither an initial member nor configured to join
-         * @throws IOException with a one-line message if the directory or the address cannot be used, or if the node
-         *     cannot join
+         * @throws IOException with a one-line message if the directory or the address cannot be used, if the node
+         *     cannot join, or if it would listen on an address other than loopback without {@link #wire}
          */
         public Replica<S, R> start() throws IOException {
             return new Replica<>(this);
         }
 
-        private HostConfig hostConfig() {
+        private Wire wireAt(Address own) throws IOException {
+            if (wire != null) {
+                return wire;
+            }
+            InetAddress resolved = own.resolve().getAddress();
+            if (resolved == null) {
+                throw new IOException("cannot listen at " + own + " for other nodes: the host name is unknown");
+            } else if (!resolved.isLoopbackAddress()) {
+                throw new IOException("listening at " + own
+                        + " would let any host act as a member: call Builder.wire(Wire.tls(context)),"
+                        + " or Builder.wire(Wire.PLAIN) if the network is trusted");
+            }
+            return Wire.PLAIN;
+        }
+
+        private HostConfig hostConfig() throws IOException {
             checkArgument(
                     listen != null || id <= members.size(),
                     "node %s has no address in %s; add it to the list, or call Builder.listen",
@@ -644,7 +672,16 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
                     members);
             Address own = listen == null ? members.get(id - 1) : listen;
             return new HostConfig(
-                    id, own, members, joins, directory, raft, wire, 0, holdsFormat, new ReplicaRemedies(id, own));
+                    id,
+                    own,
+                    members,
+                    joins,
+                    directory,
+                    raft,
+                    wireAt(own),
+                    0,
+                    holdsFormat,
+                    new ReplicaRemedies(id, own));
         }
     }
 }

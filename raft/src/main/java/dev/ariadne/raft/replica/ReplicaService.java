@@ -153,6 +153,15 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         return add(0, (request, now) -> reads.add(request, query));
     }
 
+    /** A failed state machine may have applied half a command. The replica then fails the request with the cause. */
+    <T extends @Nullable Object> CompletableFuture<T> readStale(Supplier<T> query) {
+        return requests.addLocal((request, now) -> {
+            if (node.failure() == null) {
+                Reads.runQuery(request, query);
+            }
+        });
+    }
+
     CompletableFuture<@Nullable Void> ready() {
         return add(0, (request, now) -> readyRequests.add(request));
     }

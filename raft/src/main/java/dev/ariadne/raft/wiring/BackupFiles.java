@@ -1,5 +1,7 @@
 package dev.ariadne.raft.wiring;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.hash.Hashing;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.host.Address;
@@ -122,7 +124,7 @@ public final class BackupFiles {
      * @param pieces returns the state, given the index after which the new log starts
      * @param cluster the peer addresses of the new cluster's nodes, in the order of their IDs
      * @param name distinguishes the new cluster from another one that was restored from this backup with the same
-     *     addresses
+     *     addresses. It may be empty only for a cluster of one node.
      * @param after an index of the cluster to replace, or zero; see {@link Restoration}
      * @return the index after which the new log starts
      * @throws IOException with a one-line message if formatting fails or the directory is not empty
@@ -136,6 +138,10 @@ public final class BackupFiles {
             long after,
             Path directory)
             throws IOException {
+        checkArgument(
+                cluster.size() == 1 || !name.isBlank(),
+                "a restore to several members needs a cluster name, because two restores of one backup would otherwise issue the same indexes;"
+                        + " pass the same new name on all members");
         Snapshot old = origin.snapshot();
         SecureRandom random = new SecureRandom();
         EntryId start = cluster.size() == 1

@@ -2,11 +2,13 @@ package dev.ariadne.raft.host;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.ariadne.raft.storage.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -157,6 +159,16 @@ public final class TestAuthority {
 
     private static void write(Path file, String label, byte[] contents) throws IOException {
         String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(contents);
-        Files.writeString(file, "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
+        writeSecret(file, "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
+    }
+
+    /** Writes a file that only its owner can read, as a node requires of keys and tokens. */
+    public static void writeSecret(Path file, String text) throws IOException {
+        PrivateFiles.write(
+                file,
+                StandardCharsets.UTF_8.encode(text),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.TRUNCATE_EXISTING);
     }
 }

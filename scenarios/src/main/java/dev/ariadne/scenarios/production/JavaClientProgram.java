@@ -7,6 +7,7 @@ import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.kvstore.host.Access;
 import dev.ariadne.kvstore.host.AsyncKvClient;
+import dev.ariadne.kvstore.host.Backup;
 import dev.ariadne.kvstore.host.BackupCall;
 import dev.ariadne.kvstore.host.BatchingCalls;
 import dev.ariadne.kvstore.host.BlockingKvClient;
@@ -263,9 +264,9 @@ public final class JavaClientProgram implements Task {
     private Reply backUp(Target target, KvOperation.Range range) {
         Path file = Path.of("/tmp/backup");
         try {
-            KvState state = BackupCall.to(Address.parse(target.addresses()[0]), access(target.identity))
-                    .into(file)
-                    .state();
+            BackupCall.to(Address.parse(target.addresses()[0]), access(target.identity))
+                    .into(file);
+            KvState state = Backup.read(file).state();
             Files.delete(file);
             List<Result.Pair> pairs = state.map().entrySet().stream()
                     .filter(pair ->

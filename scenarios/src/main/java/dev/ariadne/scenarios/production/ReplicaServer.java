@@ -98,6 +98,8 @@ public final class ReplicaServer {
         if (System.getenv("ARIADNE_PEER_CERT") != null) {
             builder.wire(Wire.tls(Pem.context(
                     Path.of(Credentials.CERTIFICATE), Path.of(Credentials.KEY), Path.of(Credentials.AUTHORITY))));
+        } else {
+            builder.wire(Wire.PLAIN);
         }
         if (System.getenv(ALL_OPTIONS) != null) {
             builder.snapshotEvery(Long.parseLong(setting("ARIADNE_SNAPSHOT_ENTRIES")))

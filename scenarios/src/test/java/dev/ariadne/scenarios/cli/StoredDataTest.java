@@ -9,6 +9,7 @@ import dev.ariadne.kvstore.host.NodeListener;
 import dev.ariadne.kvstore.host.Security;
 import dev.ariadne.raft.Jvms;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.TestAuthority;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
@@ -169,21 +170,25 @@ class StoredDataTest {
 
     @Test
     @OnMachine
-    void restore_warns_if_revisions_may_repeat_or_decrease() {
-        assertThat(warningsOfRestore("--after=0"))
-                .contains("revisions will repeat")
-                .hasLineCount(1);
+    void restore_warns_if_revisions_may_decrease() {
         assertThat(warningsOfRestore("--after=1"))
                 .contains("--after 1 is not newer than " + backup())
                 .hasLineCount(1);
         assertThat(warningsOfRestore("--after=1000000")).isEmpty();
-        assertThat(warningsOfRestore("--name=second")).isEmpty();
+        assertThat(warningsOfRestore("--after=0")).isEmpty();
     }
 
     private String warningsOfRestore(String option) {
         clear();
         String directory = "--data=" + temporary.resolve("restored" + option);
-        assertThat(run("restore", backup(), "--cluster=127.0.0.1:1,127.0.0.1:2", "--id=1", directory, option))
+        assertThat(run(
+                        "restore",
+                        backup(),
+                        "--cluster=127.0.0.1:1,127.0.0.1:2",
+                        "--id=1",
+                        "--name=drill",
+                        directory,
+                        option))
                 .isZero();
         return err.toString();
     }
@@ -191,7 +196,8 @@ class StoredDataTest {
     @Test
     @OnMachine
     void backup_requires_an_administrator_if_authentication_is_enabled() throws Exception {
-        Path tokens = Files.writeString(temporary.resolve("tokens"), "0123456789abcdef0123456789abcdef\n");
+        Path tokens = temporary.resolve("tokens");
+        TestAuthority.writeSecret(tokens, "0123456789abcdef0123456789abcdef\n");
         Path file = temporary.resolve("another");
         Security asking =
                 Security.of(new Security.Files(null, null, null, null, null, null, null, tokens, null, false));

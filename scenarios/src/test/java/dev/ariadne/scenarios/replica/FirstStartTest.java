@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.replica;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
@@ -24,7 +25,9 @@ class FirstStartTest {
 
         public static void main(String[] arguments) throws Exception {
             Thread.sleep(1000);
-            var replica = Replica.start(new Tally(), Path.of("/data"), 1, List.of("n1:7000"));
+            var replica = Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
+                    .wire(Wire.PLAIN)
+                    .start();
             System.out.println(replica.submit(Tally.ONE).join());
             replica.stopped().join();
         }
@@ -36,6 +39,7 @@ class FirstStartTest {
 
         public static void main(String[] arguments) throws Exception {
             var replica = Replica.builder(new Tally(), Path.of("/data"), 2, List.of("n1:7000", "n2:7000"))
+                    .wire(Wire.PLAIN)
                     .join()
                     .start();
             System.out.println("count " + replica.read(Tally::count).join());

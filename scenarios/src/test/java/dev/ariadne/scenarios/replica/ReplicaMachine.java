@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.LeaderChange;
 import dev.ariadne.raft.replica.Member;
@@ -72,6 +73,7 @@ final class ReplicaMachine {
 
     ReplicaMachine start(int members, UnaryOperator<Replica.Builder<Tally, Integer>> settings) {
         replica = call(none -> settings.apply(Replica.builder(new Tally(), directory(), id, addresses(members))
+                        .wire(Wire.PLAIN)
                         .logger(log)
                         .onLeaderChange(leaderChanges::add))
                 .start());

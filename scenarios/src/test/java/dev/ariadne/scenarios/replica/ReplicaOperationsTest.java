@@ -13,6 +13,7 @@ import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.ReplicaStatus;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,39 @@ import java.util.OptionalInt;
 
 /** Checks the methods with which an operator observes, moves, backs up and recovers a cluster. */
 class ReplicaOperationsTest {
+    @SimTest(seeds = 1)
+    void stale_read_needs_no_quorum_and_omits_uncommitted_commands(Sim sim) {
+        List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);
+        ReplicaMachine old = nodes.get(0);
+        old.add();
+        old.machine.disconnect(nodes.get(1).machine);
+        old.machine.disconnect(nodes.get(2).machine);
+        var unused = old.call(node -> node.submit(Tally.ONE));
+        sim.runFor(ofSeconds(4));
+        nodes.get(1).get(node -> node.execute(Tally.ONE));
+
+        old.rejects(Reason.TIMEOUT, node -> node.read(Tally::count));
+        assertThat(old.<Integer>get(node -> node.readStale(Tally::count))).isEqualTo(1);
+        old.rejects(
+                Reason.QUERY_FAILED,
+                node -> node.readStale(tally -> List.of().iterator().next()));
+        old.close();
+        old.rejects(Reason.STOPPED, node -> node.readStale(Tally::count));
+    }
+
+    @SimTest(seeds = 1)
+    void replica_without_a_chosen_wire_listens_only_on_loopback(Sim sim) {
+        ReplicaMachine only = new ReplicaMachine(sim, 1);
+        for (String address : List.of("n1:7000", "0.0.0.0:7000")) {
+            Throwable thrown = only.call(none ->
+                    catchThrowable(() -> Replica.builder(new Tally(), only.directory(), 1, List.of("localhost:7000"))
+                            .listen(address)
+                            .start()));
+            assertThat(thrown).isInstanceOf(IOException.class).hasMessageContainingAll(address, "wire(Wire.PLAIN)");
+        }
+        assertThat(only.<Boolean>call(none -> Files.exists(only.directory()))).isFalse();
+    }
+
     @SimTest(seeds = 1)
     void transfer_fails_if_another_node_than_its_target_is_elected(Sim sim) {
         List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);

@@ -1,8 +1,8 @@
 package dev.ariadne.kvstore.cli;
 
 import dev.ariadne.kvstore.host.Access;
-import dev.ariadne.kvstore.host.Backup;
 import dev.ariadne.kvstore.host.BackupCall;
+import dev.ariadne.kvstore.host.BackupFile;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
@@ -60,8 +60,9 @@ public class BackupCommand extends BaseCommand implements Callable<Integer> {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
         try {
-            Backup backup = BackupCall.to(node, Access.of(authority, tokens)).into(file);
-            out().println(file + ": keys " + backup.state().map().size() + ", revision "
+            BackupFile backup =
+                    BackupCall.to(node, Access.of(authority, tokens)).into(file);
+            out().println(file + ": keys " + backup.keys() + ", revision "
                     + backup.snapshot().index());
             return CommandLine.ExitCode.OK;
         } catch (IOException e) {

@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
                     + " returns a stale value.",
             "",
             "With an empty or missing data directory, the node starts as a founding member of a new "
-                    + "cluster, or with --join as a new member of a running cluster. Stop it with Ctrl-C.",
+                    + "cluster. With --join or a configuration file, it starts as a new member of a running cluster instead."
+                    + " Stop it with Ctrl-C.",
             "",
             "Every setting can also be given in a file (--config) or in the environment (ARIADNE_PORT for "
                     + "--port). The command line overrides the environment, which overrides the file.",
@@ -50,6 +51,8 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 stopped, 1 failed or could not start, 2 usage error."
         })
 public class NodeCommand extends BaseCommand implements Callable<Integer> {
+    private static final int SNAPSHOT_ENTRIES = 30_000;
+
     @Option(
             names = {"--cluster", "-cluster"},
             defaultValue = "http://127.0.0.1:9021",
@@ -75,8 +78,9 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
             names = {"--join", "-join"},
             description = "Join a running cluster to which this node has been added (POST /ID). --cluster then lists"
                     + " some nodes of that cluster. A node with this flag never creates a cluster, so set it on every"
-                    + " node once the cluster exists. Append =false to override a configuration file.")
-    private boolean join;
+                    + " node once the cluster exists. Default: true with a configuration file, so"
+                    + " create a cluster with --join=false; otherwise false.")
+    private @Nullable Boolean join;
 
     @Option(
             names = "--listen",
@@ -108,12 +112,13 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
 
     @Option(
             names = "--snapshot-entries",
-            defaultValue = "30000",
-            description = "Number of log entries between snapshots. Each node increases this number by at most 20"
+            description = "Fixed number of log entries between snapshots. Each node increases this number by at most 20"
                     + " percent, depending on its ID, so that nodes take snapshots at different times. After a"
                     + " snapshot, the log keeps up to half this number of entries, or more while a follower catches up."
-                    + " Default: ${DEFAULT-VALUE}.")
-    private int snapshotEntries;
+                    + " Default: " + SNAPSHOT_ENTRIES
+                    + ". Without this option and --snapshot-mib, a snapshot also waits until"
+                    + " the log is as large as the data.")
+    private @Nullable Integer snapshotEntries;
 
     @Option(
             names = "--snapshot-mib",
@@ -204,6 +209,10 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
         try {
             Settings settings = new Settings(() -> new NodeCommand(Map.of()), environment);
             settings.apply(spec, configFile, this::warn);
+            if (join == null) {
+                // A service runs from a file. If its directory has moved, it must not serve an empty store.
+                join = settings.file(configFile) != null;
+            }
             settings.ignoredVariables(spec)
                     .forEach(name ->
                             warn(name + " is not a setting, and has no effect; --print-config lists the settings"));
@@ -241,7 +250,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
                 id,
                 own,
                 addresses,
-                join,
+                Boolean.TRUE.equals(join),
                 new Address(own.host(), port),
                 data == null ? Path.of("ariadne-" + id) : data,
                 raft(),
@@ -280,11 +289,14 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
         }
         RaftNodeConfig defaults = HeapBudget.ofThisJvm().raft();
         long snapshotBytes = snapshotMib == null ? defaults.snapshotEveryBytes() : (long) snapshotMib << 20;
-        long staggered = snapshotEntries + (long) snapshotEntries * (id % 3) / 10;
+        long entries = snapshotEntries == null ? SNAPSHOT_ENTRIES : snapshotEntries;
+        long staggered = entries + entries * (id % 3) / 10;
+        boolean isFixed = snapshotEntries != null || snapshotMib != null;
         return defaults.withDiskTimeout(Duration.ofMillis(diskTimeoutMillis))
                 .withTickNanos(tickMillis * 1_000_000L)
                 .withSlowLeaderHandover(!noHandover)
-                .withSnapshots(staggered, snapshotBytes, snapshotEntries / 2);
+                .withSnapshots(staggered, snapshotBytes, entries / 2)
+                .withLogGrowthBytesMax(isFixed ? 0 : defaults.logGrowthBytesMax());
     }
 
     private void announce(KvNodeConfig config, KvNode node) {

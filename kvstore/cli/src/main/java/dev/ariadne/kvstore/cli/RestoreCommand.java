@@ -59,8 +59,9 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = "--name",
             defaultValue = "",
-            description = "Name that identifies this restore. Use a new name each time you restore the same backup to "
-                    + "the same addresses.")
+            description =
+                    "Name that identifies this restore, such as its date and time. It is required for a cluster of several"
+                            + " nodes. Use a new name for each restore, and the same name on all nodes.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String name;
 
@@ -73,10 +74,10 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
 
     @Option(
             names = "--sessions",
-            defaultValue = "10000",
-            description = "The --sessions setting of the source node, if FILE is a data directory. A backup file"
-                    + " already records this setting. Default: ${DEFAULT-VALUE}.")
-    private int sessions;
+            description =
+                    "The --sessions setting of the source node. It is needed only for a data directory that does not"
+                            + " record this setting.")
+    private @Nullable Integer sessions;
 
     @Override
     public Integer call() {
@@ -90,21 +91,22 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
             throw new UsageException(
                     "--id " + id + " is out of range: --cluster has " + addresses.size() + " addresses");
         }
-        warnOfIgnoredVariable("--data", "ARIADNE_DATA");
-        if (Files.isDirectory(file)) {
-            warnOfIgnoredVariable("--sessions", "ARIADNE_SESSIONS");
+        if (addresses.size() > 1 && name.isBlank()) {
+            throw new UsageException(
+                    "a restore to several nodes needs --name, because two restores of one backup would otherwise issue the"
+                            + " same revisions; pass the same new name on all nodes");
+        }
+        if (data == null) {
+            warnOfIgnoredDirectory();
         }
         Path directory = data == null ? Path.of("ariadne-" + id) : data;
         try {
-            Backup backup = Files.isDirectory(file) ? Backup.ofNode(file, sessions) : Backup.read(file);
+            Backup backup = read();
             long revision = backup.restore(id, addresses, name, after, directory);
             out().println("node " + id + " is restored in " + directory + ": keys "
                     + backup.state().map().size() + ", revision "
                     + revision);
-            if (addresses.size() > 1 && name.isEmpty() && after == 0) {
-                warn("if this backup has been restored to these addresses before, revisions will repeat;"
-                        + " in that case, restore all nodes again with a new --name");
-            } else if (after > 0 && after <= backup.snapshot().index()) {
+            if (after > 0 && after <= backup.snapshot().index()) {
                 warn("--after " + after + " is not newer than " + file
                         + ", so fencing tokens can decrease if you replace an earlier restore;"
                         + " in that case, restore all nodes again with the revision of a write to that cluster");
@@ -117,14 +119,19 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
         }
     }
 
-    /** A node that reads the variable would not find the restored directory, or would have another session limit. */
-    private void warnOfIgnoredVariable(String option, String variable) {
-        if (!spec.commandLine().getParseResult().hasMatchedOption(option)) {
-            Stream.of(variable, "ARIADNE_CONFIG")
-                    .filter(System.getenv()::containsKey)
-                    .findFirst()
-                    .ifPresent(name -> warn("restore does not read " + name + ", and uses the default of " + option
-                            + "; if the node has another value, restore again with " + option));
+    private Backup read() throws IOException {
+        if (!Files.isDirectory(file)) {
+            return Backup.read(file);
         }
+        return sessions == null ? Backup.ofNode(file) : Backup.ofNode(file, sessions);
+    }
+
+    /** A node that reads one of these variables might not find the restored directory. */
+    private void warnOfIgnoredDirectory() {
+        Stream.of("ARIADNE_DATA", "ARIADNE_CONFIG")
+                .filter(System.getenv()::containsKey)
+                .findFirst()
+                .ifPresent(variable -> warn("restore does not read " + variable + ", and uses the default of --data"
+                        + "; if the node has another value, restore again with --data"));
     }
 }

@@ -57,8 +57,10 @@ final class SecurityOptions {
 
     @Option(
             names = "--insecure",
-            description = "Allow listening on a non-loopback address without authentication. Anyone who can connect may"
-                    + " then read, write or impersonate a node.")
+            description =
+                    "Allow unsafe settings: a non-loopback address without authentication, tokens without TLS on such an address,"
+                            + " keys and tokens that all users can read, and requests for any host name. Anyone who can connect may"
+                            + " then be able to read, write or impersonate a node.")
     private boolean insecure;
 
     /**

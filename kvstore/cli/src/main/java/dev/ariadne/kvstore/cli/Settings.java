@@ -61,8 +61,7 @@ final class Settings {
      * @throws UsageException if the file cannot be read, or a setting in the file or the environment is invalid
      */
     void apply(CommandSpec spec, @Nullable Path named, Consumer<String> warnings) {
-        String fromEnvironment = environment.getOrDefault(CONFIG, "");
-        Path file = named == null && !fromEnvironment.isEmpty() ? Path.of(fromEnvironment) : named;
+        Path file = file(named);
         Map<String, Found> inFile = file == null ? Map.of() : read(file, spec);
         for (OptionSpec option : settings(spec)) {
             String name = name(option);
@@ -78,6 +77,13 @@ final class Settings {
                 option.setValue(parse(option, new Found(valueOf(option, line, warnings), line.origin())));
             }
         }
+    }
+
+    /** Returns the settings file that the command line or the environment names, or null if there is none. */
+    @Nullable
+    Path file(@Nullable Path named) {
+        String fromEnvironment = environment.getOrDefault(CONFIG, "");
+        return named == null && !fromEnvironment.isEmpty() ? Path.of(fromEnvironment) : named;
     }
 
     /** Removes the comment and the quotes from the text of a line, unless they are part of an existing path. */

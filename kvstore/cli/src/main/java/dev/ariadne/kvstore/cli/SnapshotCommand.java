@@ -1,6 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
-import dev.ariadne.kvstore.host.Backup;
+import dev.ariadne.kvstore.host.BackupFile;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,36 +26,39 @@ public class SnapshotCommand extends BaseCommand implements Runnable {
 
     @Command(name = "dump", description = "Verifies a snapshot or backup file, and prints its keys and sessions.")
     int dump(@Parameters(paramLabel = "FILE", description = "The snapshot or backup.") Path file) {
-        Backup backup;
         try {
-            backup = Backup.read(file);
+            print(BackupFile.verify(file));
+            return CommandLine.ExitCode.OK;
         } catch (IOException e) {
             return complain(
                     FileErrors.line(e),
                     file.toFile().isFile() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.USAGE);
         }
+    }
+
+    private void print(BackupFile backup) throws IOException {
         PrintWriter out = out();
-        var state = backup.state();
         out.println("cluster " + backup.clusterId() + ", up to entry "
                 + backup.snapshot().last() + ", members "
                 + backup.snapshot().configuration().members() + " at "
                 + backup.snapshot().addresses());
-        out.println("keys " + state.map().size() + ", sessions "
-                + state.sessions().size() + " of at most " + state.sessions().max());
-        state.map().forEach((key, stored) -> {
-            if (!out.checkError()) { // Stop once the reader has closed the pipe.
-                out.println("key " + shown(key.toString()) + "  revision " + stored.revision() + "  value "
-                        + shown(stored.value().toString()) + "  ("
-                        + stored.value().length() + " bytes)");
-            }
-        });
-        state.sessions().byId().forEach((id, session) -> {
-            if (!out.checkError()) {
-                out.println("session " + id + "  last used at " + session.lastUse() + "  sequence " + session.sequence()
-                        + "  " + shown(session.result().toString()));
-            }
-        });
-        return CommandLine.ExitCode.OK;
+        out.println(
+                "keys " + backup.keys() + ", sessions " + backup.sessions() + " of at most " + backup.sessionsMax());
+        backup.forEach(
+                (key, stored) -> {
+                    if (!out.checkError()) { // Stop once the reader has closed the pipe.
+                        out.println("key " + shown(key.toString()) + "  revision " + stored.revision() + "  value "
+                                + shown(stored.value().toString()) + "  ("
+                                + stored.value().length() + " bytes)");
+                    }
+                },
+                (id, session) -> {
+                    if (!out.checkError()) {
+                        out.println("session " + id + "  last used at " + session.lastUse() + "  sequence "
+                                + session.sequence() + "  "
+                                + shown(session.result().toString()));
+                    }
+                });
     }
 
     private static String shown(String text) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,13 +106,21 @@ class SettingsFileTest {
         assertThat(printed("cluster = a:1 # was a:1 ; b:2")).contains("cluster = a:1");
     }
 
-    private List<String> printed(String contents) throws IOException {
+    @Test
+    void node_with_a_file_creates_a_cluster_only_on_request() throws IOException {
+        assertThat(printed("port = 7")).contains("join = true");
+        assertThat(printed("join = false")).contains("join = false");
+        assertThat(printed("port = 7", "--join=false")).contains("join = false");
+    }
+
+    private List<String> printed(String contents, String... flags) throws IOException {
         Path file = Files.writeString(temporary.resolve("node.conf"), contents);
         StringWriter out = new StringWriter();
         new CommandLine(new NodeCommand(Map.of()))
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(errors))
-                .execute("--config", file.toString(), "--print-config");
+                .execute(Stream.concat(Stream.of("--config", file.toString(), "--print-config"), Stream.of(flags))
+                        .toArray(String[]::new));
         return out.toString().lines().toList();
     }
 }

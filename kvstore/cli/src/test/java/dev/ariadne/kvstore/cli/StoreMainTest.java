@@ -24,6 +24,7 @@ class StoreMainTest {
             node --id one                           | (see './ariadne node --help')
             wal dump                                | (see './ariadne wal --help')
             restore file --cluster localhost:1 --id 2 | --id 2 is out of range: --cluster has 1 addresses
+            restore file --cluster a:1,a:2 --id 2   | pass the same new name on all nodes
             """)
     void a_usage_error_is_one_line_with_exit_code_2(String arguments, String ending) {
         assertThat(run(arguments.split(" "))).isEqualTo(2);

@@ -69,6 +69,12 @@ public final class AccessControl {
         return byCertificate.compareTo(byToken) > 0 ? byCertificate : byToken;
     }
 
+    /** Returns whether the {@code Authorization} header has the token of a client or an administrator. */
+    boolean hasValidToken(@Nullable String authorization) {
+        String token = token(authorization);
+        return token != null && (users.has(token) || administrators.has(token));
+    }
+
     /** Returns the access level of a client without credentials. */
     private AccessLevel unasked() {
         if (asks()) {

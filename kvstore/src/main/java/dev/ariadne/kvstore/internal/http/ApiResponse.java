@@ -34,6 +34,7 @@ record ApiResponse(
     static final String BINARY = "application/octet-stream";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
+    private static final int LINE_CHARS_MAX = 800;
 
     static ApiResponse bytes(Bytes body) {
         return new ApiResponse(200, BINARY, body, Map.of());
@@ -51,9 +52,12 @@ record ApiResponse(
         return new ApiResponse(200, contentType, text, Map.of());
     }
 
-    /** Returns a response whose body is one line of plain text. */
+    /** Returns a response whose body is one line of plain text. A long line quotes a long input, and loses its middle. */
     static ApiResponse line(int status, String text) {
-        return new ApiResponse(status, TEXT, Bytes.utf8(text + "\n"), Map.of());
+        String line = text.length() <= LINE_CHARS_MAX
+                ? text
+                : text.substring(0, LINE_CHARS_MAX / 2) + "…" + text.substring(text.length() - LINE_CHARS_MAX / 2);
+        return new ApiResponse(status, TEXT, Bytes.utf8(line + "\n"), Map.of());
     }
 
     /** Returns a 503 response that invites the client to retry. */

@@ -96,7 +96,7 @@ public final class ApiServer implements Closeable {
     }
 
     public void start(HttpApi api) {
-        shared = new HttpConnection.Shared(api, security.access(), limits);
+        shared = new HttpConnection.Shared(api, security, limits);
         server.config().setAutoRead(true);
     }
 

@@ -51,7 +51,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** The state that all connections of one {@link ApiServer} share. */
     static final class Shared {
         private final HttpApi api;
-        private final AccessControl access;
+        private final ServerSecurity security;
         private final ConnectionLimits limits;
         private final AtomicInteger connections = new AtomicInteger();
 
@@ -61,9 +61,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         /** The total size of the large responses that are being written. */
         private final AtomicLong responseBytes = new AtomicLong();
 
-        Shared(HttpApi api, AccessControl access, ConnectionLimits limits) {
+        Shared(HttpApi api, ServerSecurity security, ConnectionLimits limits) {
             this.api = api;
-            this.access = access;
+            this.security = security;
             this.limits = limits;
         }
     }
@@ -119,7 +119,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.shared = shared;
         this.limits = shared.limits;
         this.decoder = new RequestDecoder(shared.limits);
-        this.reader = new RequestReader(shared.access, shared.limits, shared.bodyBytes, tls);
+        this.reader = new RequestReader(shared.security, shared.limits, shared.bodyBytes, tls);
     }
 
     /** Returns the handler that must precede this one in the pipeline. */

@@ -10,6 +10,7 @@ import dev.ariadne.kvstore.command.Administration.ChangeMember;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
+import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
@@ -114,6 +115,21 @@ final class MembersApi {
                         .with(TagConditions.ETAG, TagConditions.tag(tag(now, id)))
                         .atOnce()
                 : notMember(id));
+    }
+
+    /**
+     * Validates the addresses that a binary request would store.
+     *
+     * @throws IllegalArgumentException if an address is invalid
+     */
+    static void checkAddresses(KvRequest.Body request) {
+        if (request instanceof ChangeMembers members) {
+            members.contacts().contacts().values().forEach(contact -> Address.parse(contact.address()));
+        } else if (request instanceof ChangeMember one && one.change() instanceof Add add) {
+            Address.parse(add.contact().address());
+        } else if (request instanceof ChangeMember one && one.change() instanceof Move move) {
+            Address.parse(move.address());
+        }
     }
 
     private static String address(Bytes body) {

@@ -10,6 +10,7 @@ import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
@@ -62,6 +63,7 @@ final class RequestReader {
     private static final Pattern ABSOLUTE = Pattern.compile("^[hH][tT][tT][pP][sS]?://[^/?#]+");
 
     private final AccessControl access;
+    private final BrowserGuard browsers;
     private final ConnectionLimits limits;
 
     /** The total size of the bodies of pending requests on all connections. */
@@ -72,6 +74,9 @@ final class RequestReader {
 
     /** The names in the client's certificate; null before the first request. */
     private @Nullable Collection<String> names;
+
+    /** The last {@code Host} header that was accepted. A client repeats it in every request, so it is parsed only once. */
+    private @Nullable String acceptedHost;
 
     /** The request line and headers of the request that is being read; null between requests. */
     private @Nullable HttpRequest head;
@@ -91,8 +96,9 @@ final class RequestReader {
     /** This connection's share of {@link #allBodyBytes}. */
     private long bodyBytes;
 
-    RequestReader(AccessControl access, ConnectionLimits limits, AtomicLong allBodyBytes, @Nullable SslHandler tls) {
-        this.access = access;
+    RequestReader(ServerSecurity security, ConnectionLimits limits, AtomicLong allBodyBytes, @Nullable SslHandler tls) {
+        access = security.access();
+        browsers = security.browsers();
         this.limits = limits;
         this.allBodyBytes = allBodyBytes;
         this.tls = tls;
@@ -200,7 +206,23 @@ final class RequestReader {
     private @Nullable ApiResponse denial(HttpRequest begun) {
         String authorization = begun.headers().get(HttpHeaderNames.AUTHORIZATION);
         right = access.right(authorization, names());
-        return access.objection(begun.method().name(), target, authorization, right);
+        ApiResponse denial = access.objection(begun.method().name(), target, authorization, right);
+        return denial == null ? objectionToBrowser(begun.headers(), authorization) : denial;
+    }
+
+    /** A web page does not know a token, so a client with a token may use any host name, such as that of a proxy. */
+    private @Nullable ApiResponse objectionToBrowser(HttpHeaders headers, @Nullable String authorization) {
+        String host = headers.get(HttpHeaderNames.HOST);
+        if (host != null && !host.equals(acceptedHost) && !access.hasValidToken(authorization)) {
+            ApiResponse objection = browsers.objectionToHost(host);
+            if (objection != null) {
+                return objection;
+            }
+            acceptedHost = host;
+        }
+        return headers.contains(HttpHeaderNames.ORIGIN)
+                ? BrowserGuard.objectionToOrigins(headers.getAll(HttpHeaderNames.ORIGIN), host, tls != null)
+                : null;
     }
 
     /**

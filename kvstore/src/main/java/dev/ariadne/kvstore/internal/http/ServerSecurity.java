@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param requestsCertificates whether the server requests client certificates. They are optional, because a token is
  *     also accepted.
  */
-public record ServerSecurity(@Nullable SSLContext tls, boolean requestsCertificates, AccessControl access) {}
+public record ServerSecurity(
+        @Nullable SSLContext tls, boolean requestsCertificates, AccessControl access, BrowserGuard browsers) {}

@@ -47,7 +47,7 @@ class ApiServerTest implements EmptyBackend {
 
     private final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
     private final List<Closeable> open = new ArrayList<>();
-    private final HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
+    private final HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN, LIMITS);
     private ApiServer front;
 
     /** Whether the fake store responds automatically. */

@@ -44,6 +44,7 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.BackgroundJob;
+import dev.ariadne.raft.node.MemberChange;
 import dev.ariadne.raft.wiring.DataStatus;
 import dev.ariadne.raft.wiring.DigestCheck;
 import dev.ariadne.raft.wiring.DiskSpace;
@@ -198,6 +199,30 @@ class HttpApiTest implements EmptyBackend {
         ApiResponse answer = api.answer("POST", "/v1/rpc", KvCodec.encode(request), AccessLevel.ADMINISTER)
                 .join();
         assertThat(KvCodec.decodeReply(answer.body())).isEqualTo(new KvReply.Unknown(request.id()));
+    }
+
+    @Test
+    void long_address_is_rejected_on_every_route_without_being_quoted() {
+        String address = "a".repeat(100_000) + ":1";
+        NodeId id = NodeId.of(4);
+        var members = new ChangeMembers(Transition.AUTO, List.of(), AddressBook.of(id, new Contact(address, 0)));
+        var move = new ChangeMember(
+                new MemberChange.Move(id, address),
+                false,
+                new ChangeMembers(Transition.AUTO, List.of(), AddressBook.EMPTY));
+        List<Map.Entry<String, Bytes>> requests = List.of(
+                Map.entry("/4", Bytes.utf8(address)),
+                Map.entry("/v1/members/4/add", Bytes.utf8("a".repeat(254) + ":1")),
+                Map.entry("/v1/members/2/move", Bytes.utf8(address + "?")),
+                Map.entry("/v1/members/" + "9".repeat(50_000) + "/add", Bytes.utf8("a:1")),
+                Map.entry("/v1/rpc", KvCodec.encode(new KvRequest(new RequestId(1, 2), members))),
+                Map.entry("/v1/rpc", KvCodec.encode(new KvRequest(new RequestId(1, 2), move))));
+        for (Map.Entry<String, Bytes> request : requests) {
+            ApiResponse response = api.answer("POST", request.getKey(), request.getValue(), AccessLevel.ADMINISTER)
+                    .join();
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.body().length()).isLessThan(1_000);
+        }
     }
 
     @Test

@@ -113,7 +113,7 @@ class HttpErrorFormatTest implements EmptyBackend {
     }
 
     private String lastResponse(String input, int singleBytes) {
-        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
+        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN, LIMITS);
         EmbeddedChannel channel = ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
         for (int start = 0; start <= singleBytes && channel.isActive(); start++) {
             int end = start < singleBytes ? start + 1 : input.length();

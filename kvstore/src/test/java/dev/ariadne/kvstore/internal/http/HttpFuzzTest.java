@@ -37,7 +37,7 @@ class HttpFuzzTest implements EmptyBackend {
     @Test
     void corrupted_requests_are_served_or_rejected() throws Exception {
         HttpConnection.Shared shared =
-                new HttpConnection.Shared(new HttpApi(this), OPEN.access(), HttpLimits.DEFAULT.forConnections());
+                new HttpConnection.Shared(new HttpApi(this), OPEN, HttpLimits.DEFAULT.forConnections());
         new Fuzz("requests over HTTP", CodecException.class, 1 << 23, 64)
                 .run(valid(), Fuzz::unsealed, input -> talk(shared, input));
     }

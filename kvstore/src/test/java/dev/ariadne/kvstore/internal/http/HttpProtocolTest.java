@@ -15,11 +15,15 @@ import dev.ariadne.raft.log.Bytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -171,6 +175,55 @@ class HttpProtocolTest implements EmptyBackend {
                 .startsWith(MET + "401 ");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://page.example",
+                "null",
+                "",
+                "http://127.0.0.1:8080",
+                "https://127.0.0.1:9121",
+                "http://127.0.0.1:9121.page.example"
+            })
+    void request_from_a_web_page_has_no_effect(String origin) {
+        String request = "PUT /v1/kv/a HTTP/1.1\r\nHost: 127.0.0.1:9121\r\nOrigin: %s\r\n\r\n";
+        assertThat(say(request.formatted(origin))).startsWith(MET + "403 ").contains("\"forbidden\"");
+        assertThat(asked).isNull();
+        assertThat(say(request.formatted("http://127.0.0.1:9121"))).startsWith(MET + "204 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "page.example, 403",
+        "page.example:9121, 403",
+        "127.0.0.1.page.example:9121, 403",
+        "localhost.page.example, 403",
+        "page:9121, 403",
+        "192.0.2.1:9121, 403",
+        "0.0.0.0:9121, 403",
+        "[::1, 403",
+        "127.0.0.1:9121, 200",
+        "127.1.2.3, 200",
+        "[::1]:9121, 200",
+        "LocalHost:1, 200",
+        "store.localhost:1, 200"
+    })
+    void loopback_server_accepts_only_its_own_names(String host, int status) {
+        String own = "GET /a HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        assertThat(say(own + "GET /v1/snapshot HTTP/1.1\r\nHost: " + host + "\r\n\r\n"))
+                .contains("blue" + MET + status);
+    }
+
+    @Test
+    void only_a_valid_token_permits_another_host_name(@TempDir Path directory) throws IOException {
+        Tokens administrators = Tokens.read(Files.writeString(directory.resolve("tokens"), "0123456789abcdef"));
+        AccessControl access = new AccessControl(Tokens.NONE, administrators, false, true);
+        String request = "GET /a HTTP/1.1\r\nHost: proxy.example\r\nAuthorization: Bearer %s\r\n\r\n";
+        assertThat(say(access, request.formatted("0123456789abcdef") + request.formatted("guess")))
+                .startsWith(MET + "200 ")
+                .contains("blue" + MET + "403 ");
+    }
+
     @Test
     void ambiguous_body_length_is_rejected() {
         String chunks = "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n\r\n";
@@ -209,8 +262,10 @@ class HttpProtocolTest implements EmptyBackend {
     }
 
     private EmbeddedChannel channel(AccessControl access) {
-        HttpConnection.Shared shared =
-                new HttpConnection.Shared(new HttpApi(this), access, HttpLimits.DEFAULT.forConnections());
+        HttpConnection.Shared shared = new HttpConnection.Shared(
+                new HttpApi(this),
+                new ServerSecurity(null, false, access, OPEN.browsers()),
+                HttpLimits.DEFAULT.forConnections());
         return ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
     }
 
