@@ -3,9 +3,11 @@ package dev.ariadne.scenarios.live;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Strings;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.live.DemoSample.Event.Kind;
 import dev.ariadne.scenarios.live.StaleReadHistory.Violation;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.Closeable;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +61,9 @@ public final class Demo implements Closeable {
     private static final int PAST_MAX = 240;
     private static final long START_NANOS_MAX = Duration.ofSeconds(60).toNanos();
 
+    /** The value is everything after the single space that follows the key. */
+    private static final Pattern PUT = Pattern.compile("\\s*put +(\\S+) +(\\S+)(?: (.*))?", Pattern.DOTALL);
+
     private final LiveCluster cluster;
     private final FaultLog log = new FaultLog();
     private final LiveNemesis nemesis;
@@ -74,6 +82,9 @@ public final class Demo implements Closeable {
 
     /** Runs membership changes, which may block until a majority is available again. */
     private final ExecutorService membershipExecutor = Executors.newSingleThreadExecutor(Demo::thread);
+
+    /** Describes the membership changes that have not ended yet, oldest first. */
+    private final List<String> pendingChanges = new CopyOnWriteArrayList<>();
 
     /** Oldest first. Guarded by its own monitor. */
     private final List<DemoSample.Event> events = new ArrayList<>();
@@ -103,6 +114,7 @@ public final class Demo implements Closeable {
     /** Creates a demo for a cluster whose nodes are not yet running. */
     public Demo(LiveCluster cluster) {
         this.cluster = cluster;
+        log.resume(cluster.first(), cluster.members());
         visitor = new VisitorClient(cluster);
         nemesis = new LiveNemesis(cluster, log);
         LiveClients.Listener both = (isUpdate, begun, end) -> {
@@ -159,17 +171,21 @@ public final class Demo implements Closeable {
      * @throws IllegalArgumentException if the command is invalid or impossible in the current state
      */
     public String act(String line) throws InterruptedException {
-        String[] words = line.strip().split(" +", 4);
+        Matcher put = PUT.matcher(line);
+        if (put.matches()) {
+            return put(put.group(1), put.group(2), Strings.nullToEmpty(put.group(3)));
+        }
+        String[] words = line.strip().split(" +", -1);
         if (words[0].equals("put") || words[0].equals("get")) {
-            return request(words);
+            checkArgument(
+                    words[0].equals("get") && words.length == 3,
+                    "a request must be 'put NODE KEY VALUE' or 'get NODE KEY'");
+            return get(words[1], words[2]);
         }
         String argument = words.length > 1 ? words[1] : "";
         checkArgument(words.length <= 2, "'%s' has too many words; this command takes at most one argument", line);
         return switch (words[0]) {
-            case "add" ->
-                await(
-                        membershipExecutor.submit(() -> "node " + nemesis.add() + " was added and is a voter"),
-                        "adding a node");
+            case "add" -> changeMembers("adding a node", () -> "node " + nemesis.add() + " was added and is a voter");
             case "remove" -> remove(node(argument));
             case "load" -> load(argument);
             case "stale" -> switchStaleReads(argument);
@@ -183,14 +199,17 @@ public final class Demo implements Closeable {
         };
     }
 
-    private String request(String[] words) throws InterruptedException {
-        boolean isPut = words[0].equals("put");
-        checkArgument(
-                isPut ? words.length >= 3 : words.length == 3,
-                "a request must be 'put NODE KEY VALUE' or 'get NODE KEY'");
-        int node = node(words[1]);
-        String exchange =
-                isPut ? visitor.put(node, words[2], words.length > 3 ? words[3] : "") : visitor.get(node, words[2]);
+    /** Sends the visitor's put through a node, and describes the request and the response. */
+    String put(String node, String key, String value) throws InterruptedException {
+        return publish(visitor.put(node(node), key, value));
+    }
+
+    /** Like {@link #put}, for a get. */
+    String get(String node, String key) throws InterruptedException {
+        return publish(visitor.get(node(node), key));
+    }
+
+    private String publish(String exchange) {
         tell(Ascii.truncate(exchange.replace("\n", "  "), EVENT_CHARS_MAX, "…"));
         return exchange;
     }
@@ -239,14 +258,42 @@ public final class Demo implements Closeable {
     }
 
     private String remove(int id) throws InterruptedException {
-        Future<String> done = membershipExecutor.submit(() -> {
+        return changeMembers("removing node " + id, () -> {
             nemesis.remove(id);
             return "node " + id + " was removed";
         });
-        return await(done, "removing node " + id);
+    }
+
+    private String changeMembers(String what, Callable<String> change) throws InterruptedException {
+        pendingChanges.add(what);
+        Future<String> done = membershipExecutor.submit(() -> {
+            try {
+                return change.call();
+            } finally {
+                pendingChanges.remove(what);
+            }
+        });
+        return await(done, what);
+    }
+
+    /** The tour stops one node at a time, so every other fault could cost the quorum. */
+    private void checkHealthy() {
+        List<Integer> members = cluster.members();
+        checkArgument(members.size() >= 3, "the tour needs at least three nodes; add a node first");
+        checkArgument(
+                pendingChanges.isEmpty(), "the tour cannot start during a change of the members; wait until it ends");
+        for (int id : members) {
+            checkArgument(cluster.isAlive(id), "the tour needs all nodes, but node %s is down; restart it first", id);
+            checkArgument(
+                    !cluster.isPaused(id), "the tour needs all nodes, but node %s is paused; resume it first", id);
+        }
+        checkArgument(cuts().isEmpty(), "the tour needs all nodes, but some are cut off; heal the network first");
     }
 
     private String tour() {
+        if (!touring.get()) {
+            checkHealthy();
+        }
         checkArgument(touring.compareAndSet(false, true), "the tour is already running");
         clients.setPaused(false);
         Thread guide = thread(() -> {
@@ -293,7 +340,7 @@ public final class Demo implements Closeable {
             }
             case "pause" -> nemesis.pause(node(argument));
             case "resume" -> nemesis.resume(node(argument));
-            case "cut" -> nemesis.partition(nodes(argument));
+            case "cut" -> nemesis.cutOff(nodes(argument));
             case "heal" -> nemesis.healLinks();
             default -> throw new AssertionError(verb);
         }
@@ -324,6 +371,7 @@ public final class Demo implements Closeable {
             tell(said);
             return said;
         } catch (TimeoutException later) {
+            tell(what + "…");
             sampler.execute(() -> tellLater(done, what));
             return what + "…";
         } catch (ExecutionException e) {
@@ -338,10 +386,10 @@ public final class Demo implements Closeable {
             return;
         }
         try {
-            tell(done.get());
+            notice(done.get());
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
-            tell(what + " failed: " + (cause == null ? e.toString() : cause.getMessage()));
+            notice(what + " failed: " + (cause == null ? e.toString() : cause.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -362,12 +410,17 @@ public final class Demo implements Closeable {
     }
 
     void tell(String text) {
-        tell(text, false);
+        tell(text, Kind.PLAIN);
     }
 
-    private void tell(String text, boolean isCaption) {
+    /** Publishes an event that the user must not miss, because no response to a command reports it. */
+    void notice(String text) {
+        tell(text, Kind.NOTICE);
+    }
+
+    private void tell(String text, Kind kind) {
         synchronized (events) {
-            events.add(new DemoSample.Event(++eventsSoFar, seconds(), text, isCaption));
+            events.add(new DemoSample.Event(++eventsSoFar, seconds(), text, kind));
             if (events.size() > EVENTS_MAX) {
                 events.remove(0);
             }
@@ -378,7 +431,7 @@ public final class Demo implements Closeable {
     void caption(String text) {
         caption = text;
         if (!text.isEmpty()) {
-            tell(text, true);
+            tell(text, Kind.CAPTION);
         }
     }
 
@@ -398,7 +451,7 @@ public final class Demo implements Closeable {
         try {
             for (int id : nemesis.ended()) {
                 nemesis.foundDown(id);
-                tell("node " + id + " has exited");
+                notice("node " + id + " has exited");
             }
             DemoSample now = look();
             past.addLast(now);
@@ -432,27 +485,33 @@ public final class Demo implements Closeable {
             }
             nodes.put(id, new DemoSample.Node(id, state, status));
         }
-        List<List<Integer>> cuts = new ArrayList<>();
-        LiveNemesis.directions(cluster.members()).stream()
-                .filter(direction -> nemesis.isCut(direction.from(), direction.to()))
-                .forEach(direction -> cuts.add(List.of(direction.from(), direction.to())));
         List<DemoSample.Event> told;
         synchronized (events) {
             told = List.copyOf(events);
         }
         return new DemoSample(
+                seed,
                 seconds(),
                 List.copyOf(nodes.values()),
-                cuts,
+                cuts(),
                 cluster.proxy() != null,
                 meter.read(),
                 history.tally(),
                 told,
                 caption,
                 quorumLoss,
+                List.copyOf(pendingChanges),
                 clients.isPaused(),
                 staleReads != null,
                 expectedViolation().orElse(null));
+    }
+
+    /** Returns the cut links, as pairs of sender and receiver. */
+    private List<List<Integer>> cuts() {
+        return LiveNemesis.directions(cluster.members()).stream()
+                .filter(direction -> nemesis.isCut(direction.from(), direction.to()))
+                .map(direction -> List.of(direction.from(), direction.to()))
+                .toList();
     }
 
     private void tellElection(Map<Integer, NodeStatus> statuses) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a {@link Demo} at one instant.
  *
+ * @param run distinguishes this demo from an earlier one at the same address
  * @param seconds the time since the demo started
  * @param cuts the cut links, as pairs of sender and receiver
  * @param canCut whether links can be cut on this computer
@@ -21,9 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param events the recent events, oldest first
  * @param caption the tour's current caption, or empty if there is none
  * @param quorumLoss why there is no quorum, or empty if there is one
+ * @param pendingChanges describes the membership changes that have not ended yet
  * @param expectedViolation the latest violation that stale reads have caused, which the tally does not include
  */
 record DemoSample(
+        long run,
         double seconds,
         List<Node> nodes,
         List<List<Integer>> cuts,
@@ -33,6 +36,7 @@ record DemoSample(
         List<Event> events,
         String caption,
         String quorumLoss,
+        List<String> pendingChanges,
         boolean isLoadPaused,
         boolean hasStaleReads,
         @Nullable Violation expectedViolation) {
@@ -48,9 +52,20 @@ record DemoSample(
      * One line of the event log.
      *
      * @param number the sequence number, starting at 1
-     * @param isCaption whether the text is a tour caption instead of a cluster event
      */
-    record Event(int number, double seconds, String text, boolean isCaption) {}
+    record Event(int number, double seconds, String text, Kind kind) {
+        enum Kind {
+            PLAIN,
+            /** The page also shows the event at the edge of the window. */
+            NOTICE,
+            /** A caption of the tour. */
+            CAPTION
+        }
+
+        boolean isCaption() {
+            return kind == Kind.CAPTION;
+        }
+    }
 
     /** Returns the number of finished operations, all of which have been checked. */
     long judged() {
@@ -77,6 +92,7 @@ record DemoSample(
     /** Formats the sample as JSON for the web page. */
     String json() {
         Map<String, Object> json = new LinkedHashMap<>();
+        json.put("run", run);
         json.put("seconds", rounded(seconds));
         json.put("nodes", nodes.stream().map(this::nodeJson).toList());
         json.put("cuts", cuts);
@@ -93,6 +109,7 @@ record DemoSample(
         json.put("verdict", verdict());
         json.put("caption", caption);
         json.put("quorumLoss", quorumLoss);
+        json.put("pendingChanges", pendingChanges);
         json.put("isLoadPaused", isLoadPaused);
         json.put("hasStaleReads", hasStaleReads);
         json.put("contradiction", expectedViolation == null ? List.of() : contradiction(expectedViolation));
@@ -124,7 +141,15 @@ record DemoSample(
     }
 
     private static Map<String, Object> json(Event event) {
-        return Map.of("number", event.number(), "seconds", rounded(event.seconds()), "text", event.text());
+        return Map.of(
+                "number",
+                event.number(),
+                "seconds",
+                rounded(event.seconds()),
+                "text",
+                event.text(),
+                "isNotice",
+                event.kind() == Event.Kind.NOTICE);
     }
 
     private static List<Map<String, Object>> contradiction(Violation violation) {

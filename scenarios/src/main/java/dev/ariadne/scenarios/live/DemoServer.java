@@ -1,7 +1,9 @@
 package dev.ariadne.scenarios.live;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -12,6 +14,7 @@ import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.report.Report;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
+import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.story.Page;
 import java.io.Closeable;
@@ -19,6 +22,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -28,14 +32,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the web page of a {@link Demo} on loopback: the page itself, a stream of samples (server-sent events), and an
- * endpoint for commands. Rejects cross-origin requests, so that other pages in the same browser cannot kill nodes.
+ * Serves the web page of a {@link Demo} on loopback: the page itself, a stream of samples (server-sent events), and
+ * endpoints for commands and for the form. Rejects cross-origin requests, so that other pages in the same browser cannot kill nodes.
  */
 public final class DemoServer implements Closeable {
     /** Limits the open pages and other concurrent requests, each of which occupies a thread. */
     private static final int THREADS_MAX = 64;
 
-    private static final int LINE_BYTES_MAX = 2_000;
+    /** Fits a form with the longest key and value, even if every byte is percent-encoded. */
+    private static final int BODY_BYTES_MAX = 4 * KvOperation.VALUE_BYTES_MAX;
+
     private static final int SAMPLES_MAX = 16;
     private static final long CHECKER_STEPS_MAX = 5_000_000;
 
@@ -92,7 +98,10 @@ public final class DemoServer implements Closeable {
         switch (asked) {
             case "GET /" -> send(exchange, 200, "text/html", page());
             case "GET /samples" -> stream(exchange);
-            case "POST /act" -> act(exchange);
+            case "POST /act" -> act(exchange, demo::act);
+            case "POST /put" ->
+                act(exchange, form -> demo.put(field(form, "node"), field(form, "key"), field(form, "value")));
+            case "POST /get" -> act(exchange, form -> demo.get(field(form, "node"), field(form, "key")));
             case "GET /history.edn" -> send(exchange, 200, "text/plain", JepsenWriter.print(demo.history()));
             case "GET /faults.plan" -> send(exchange, 200, "text/plain", PlanText.write(demo.plan()));
             case "GET /report" -> send(exchange, 200, "text/html", report(demo.history()));
@@ -141,14 +150,25 @@ public final class DemoServer implements Closeable {
         }
     }
 
-    private void act(HttpExchange exchange) throws IOException {
-        String line = new String(exchange.getRequestBody().readNBytes(LINE_BYTES_MAX), UTF_8);
-        if (exchange.getRequestBody().read() >= 0) {
-            send(exchange, 413, "text/plain", "the command is longer than " + LINE_BYTES_MAX + " bytes; shorten it");
+    private interface Action {
+        String perform(String body) throws InterruptedException;
+    }
+
+    /** Returns a field of a URL-encoded form. */
+    private static String field(String form, String name) {
+        String value = Splitter.on('&').withKeyValueSeparator('=').split(form).get(name);
+        checkArgument(value != null, "the form lacks the field '%s'", name);
+        return URLDecoder.decode(value, UTF_8);
+    }
+
+    private static void act(HttpExchange exchange, Action action) throws IOException {
+        String body = new String(exchange.getRequestBody().readNBytes(BODY_BYTES_MAX), UTF_8);
+        if (exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()) > 0) {
+            send(exchange, 413, "text/plain", VisitorClient.TOO_LONG);
             return;
         }
         try {
-            send(exchange, 200, "text/plain", demo.act(line));
+            send(exchange, 200, "text/plain", action.perform(body));
         } catch (IllegalArgumentException e) {
             send(exchange, 409, "text/plain", String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 
 /**
  * Records the faults in a real cluster with their times, so that a simulation can replay them. Thread-safe.
@@ -31,16 +32,34 @@ final class FaultLog {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /** The time that a simulation gets for each change of {@link #resume}. It covers an election. */
+    private static final long RESUMING_STEP_NANOS = 4_000_000_000L;
+
     /** A fault that has started and not yet ended. */
     private record Open(long at, LongFunction<Fault> fault) {}
 
-    private final long origin = System.nanoTime();
+    private long origin = System.nanoTime();
     private final Map<String, Open> open = new LinkedHashMap<>();
     private final List<TimedFault> faults = new ArrayList<>();
     private final List<TimedOperation> changes = new ArrayList<>();
 
     private long now() {
         return System.nanoTime() - origin;
+    }
+
+    /**
+     * Records the members of a cluster that has run before. A simulation starts with the founders, so the plan first
+     * changes the membership, and all later times move by the duration of those changes. Call this before any other method.
+     */
+    synchronized void resume(int founders, List<Integer> members) {
+        List<String> steps = new ArrayList<>();
+        members.stream().filter(id -> id > founders).forEach(id -> steps.addAll(List.of("l" + id, "v" + id)));
+        IntStream.rangeClosed(1, founders).filter(id -> !members.contains(id)).forEach(id -> steps.add("r" + id));
+        for (String step : steps) {
+            origin -= RESUMING_STEP_NANOS;
+            change("change auto " + step);
+        }
+        origin -= steps.isEmpty() ? 0 : RESUMING_STEP_NANOS;
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.live;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.Sets;
 import dev.ariadne.scenarios.live.ProxyLink.Quality;
 import dev.ariadne.scenarios.oracle.QuorumLoss;
 import dev.ariadne.sim.disk.Crash;
@@ -12,10 +11,13 @@ import dev.ariadne.sim.network.Latency;
 import dev.ariadne.sim.network.LinkQuality;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
 
 /**
  * Injects faults into a real cluster, heals them, and records them in a {@link FaultLog}. Only one thread at a time may
@@ -32,6 +34,9 @@ final class LiveNemesis {
 
     /** The nodes whose clocks run too fast or too slowly. */
     private final Set<Integer> drifting = new TreeSet<>();
+
+    /** The arguments of the calls of {@link #cutOff} since the links were last healed. */
+    private final List<Set<Integer>> cutOff = new ArrayList<>();
 
     private final LiveOperator operator;
 
@@ -136,22 +141,36 @@ final class LiveNemesis {
                 cluster.members().contains(id), "node %s is not a member; the members are %s", id, cluster.members());
     }
 
-    /** Partitions these nodes from all others, including nodes that join later, until {@link #healLinks}. */
+    /** Like {@link #cutOff}, but first ends all other faults of the links. */
     void partition(Set<Integer> side) {
+        healLinks();
+        cutOff(side);
+    }
+
+    /**
+     * Partitions these nodes from all others, including nodes that join later, until {@link #healLinks}. The links that
+     * earlier calls have cut stay cut.
+     */
+    void cutOff(Set<Integer> side) {
         side.forEach(this::checkMember);
-        Set<Integer> other = Sets.difference(new TreeSet<>(cluster.members()), side);
         checkArgument(
-                !side.isEmpty() && !other.isEmpty(),
+                !side.isEmpty() && !side.containsAll(cluster.members()),
                 "cannot cut off %s: both sides of a partition need at least one node",
                 side);
-        healLinks();
-        List<List<Integer>> sides = List.of(List.copyOf(new TreeSet<>(side)), List.copyOf(other));
-        log.begin(LINKS, nanos -> new Fault.Partition(sides, nanos));
         for (Direction direction : directions(cluster.places())) {
             if (side.contains(direction.from()) != side.contains(direction.to())) {
                 wire(direction.from(), direction.to()).set(Quality.CUT);
             }
         }
+        cutOff.add(Set.copyOf(side));
+        // Two nodes can still communicate if every call has named either both of them or neither.
+        Map<List<Boolean>, List<Integer>> sides = cluster.members().stream()
+                .collect(Collectors.groupingBy(
+                        id -> cutOff.stream().map(each -> each.contains(id)).toList(),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        log.end(LINKS);
+        log.begin(LINKS, nanos -> new Fault.Partition(List.copyOf(sides.values()), nanos));
     }
 
     /** Blocks the given directions until {@link #healLinks}. */
@@ -179,6 +198,7 @@ final class LiveNemesis {
         if (proxy != null) {
             proxy.heal();
         }
+        cutOff.clear();
         log.end(LINKS);
     }
 

@@ -26,7 +26,7 @@ final class Tour {
                             : "The tour is over, and the history check failed.");
             return true;
         } catch (IllegalArgumentException e) {
-            demo.tell("the tour ends early: " + e.getMessage());
+            demo.notice("the tour ends early: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.kvstore.cli.NodeCommand;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.world.Trace;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -137,11 +142,91 @@ class DemoPageTest {
             for (int node = 1; node <= 3; node++) {
                 browser.click("cut-" + node);
                 eventually(browser, text("#contradiction", "get from node " + node + " returned"));
+                browser.click("heal");
+                eventually(browser, "now.cuts.length === 0");
             }
             eventually(browser, "$('contradiction').offsetHeight > 0 && document.documentElement.scrollWidth <= 390");
             browser.click("stale-switch");
             eventually(browser, "$('violation').hidden && $('words').textContent === 'linearizable so far'");
         }
+    }
+
+    @Test
+    void form_keeps_every_byte_and_each_button_responds_inside_the_window() throws Exception {
+        NeedsBrowser.check();
+        try (Browser browser =
+                new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
+            browser.showOn(390, 700, false);
+            eventually(browser, "document.querySelectorAll('tr[data-state=up]').length === 3");
+            browser.click("load");
+            eventually(browser, shown("said", "load off"));
+            String value = "  a  b&c=d+é%20 " + "x".repeat(2_100) + " ";
+            browser.evaluate("$('key').value = ' my  key+/? '; $('value').value = '" + value + "'");
+            send(browser, "put", 1, "HTTP 204");
+            assertThat(HttpClient.newHttpClient()
+                            .send(
+                                    HttpRequest.newBuilder(URI.create("http://"
+                                                    + demo.cluster().servers().get(NodeId.of(2))
+                                                    + "/v1/kv/%20my%20%20key+%2F%3F%20"))
+                                            .build(),
+                                    BodyHandlers.ofString())
+                            .body())
+                    .isEqualTo(value);
+            send(browser, "get", 3, "bytes\n" + value);
+            eventually(browser, shown("response", "HTTP 200"));
+
+            browser.click("cut-1");
+            eventually(browser, shown("said", "node 1 cut off"));
+            browser.click("cut-2");
+            eventually(browser, "now.cuts.length === 6");
+            assertThat(PlanText.write(demo.plan())).contains("sides=1|2|3");
+            browser.click("tour");
+            eventually(browser, shown("said", "heal the network first"));
+            browser.click("remove-3");
+            eventually(browser, shown("pending", "removing node 3") + " && " + shown("quorum", "Quorum lost"));
+            browser.click("heal");
+            eventually(browser, shown("said", "node 3 was removed") + " && $('pending').textContent === ''");
+        }
+    }
+
+    @Test
+    void open_page_follows_a_restart_whose_plan_starts_with_the_stored_members() throws Exception {
+        NeedsBrowser.check();
+        BlockingQueue<DemoSample> samples = new LinkedBlockingQueue<>();
+        demo.watch(samples::add);
+        demo.act("load off");
+        demo.act("add");
+        demo.act("remove 2");
+        await(samples, sample -> sample.news(0).toString().contains("node 2 was removed"));
+        try (Browser browser =
+                new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
+            eventually(browser, "document.getElementById('events')?.textContent.includes('node 2 was removed')");
+            demo.act("kill 1");
+            eventually(browser, state(1, "down"));
+            browser.click("tour");
+            eventually(browser, shown("said", "node 1 is down"));
+            int port = URI.create(server.url()).getPort();
+            stop();
+            eventually(browser, shown("lost", "The demo has stopped"));
+
+            demo = new Demo(new LiveCluster(directory.resolve("nodes"), 3, NodeCommand.class.getName()));
+            demo.start();
+            demo.act("load off");
+            demo.act("kill 4");
+            server = new DemoServer(demo, port);
+            eventually(browser, state(4, "down") + " && " + state(1, "up") + " && $('lost').textContent === ''");
+            assertThat((String) browser.evaluate("$('events').textContent")).doesNotContain("was removed");
+        }
+        assertThat(demo.plan().operations())
+                .extracting(Plan.TimedOperation::operation)
+                .containsSubsequence("operator change auto v4", "operator change auto r2");
+        assertThat(Run.of(demo.plan(), new Trace()).violation()).isNull();
+    }
+
+    /** Returns a condition that holds if an element with the given text is completely inside the window. */
+    private static String shown(String id, String part) {
+        return text("#" + id, part) + " && (box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight + 1)($('"
+                + id + "').getBoundingClientRect())";
     }
 
     @Test
@@ -196,7 +281,7 @@ class DemoPageTest {
         String response = "";
         for (int tries = 0; tries < 5 && !response.contains(expected); tries++) {
             browser.click(button);
-            eventually(browser, text("#response", "/v1/kv/colour"));
+            eventually(browser, text("#response", "/v1/kv/"));
             response = (String) browser.evaluate("$('response').textContent");
         }
         assertThat(response).contains(expected);
@@ -229,8 +314,8 @@ class DemoPageTest {
     @Test
     @Tag("nightly")
     void tour_is_incomplete_if_the_cluster_stays_down() throws Exception {
-        demo.act("kill all");
         demo.act("tour");
+        demo.act("kill all");
         demo.awaitTour();
         assertThat(demo.isTourComplete()).isFalse();
     }
@@ -245,8 +330,13 @@ class DemoPageTest {
                 .doesNotContain("src=");
         assertThat(request("POST", "act", "pause 99").body()).contains("node 99 is not a member");
         assertThat(request("POST", "act", "put 1 k0.0 x").body()).contains("reserved for the background load");
-        assertThat(request("POST", "act", "put 1 k " + "x".repeat(2_000)).statusCode())
-                .isEqualTo(413);
+        for (int mib : List.of(2, 5)) {
+            assertThat(request("POST", "put", "node=1&key=k&value=" + "x".repeat(mib << 20))
+                            .body())
+                    .contains("a value at most 1 MiB");
+        }
+        assertThat(demo.act("put 1 typed  a  b ")).contains("HTTP 204");
+        assertThat(demo.act("get 1 typed")).endsWith(", 6 bytes\n a  b ");
         assertThat(request("POST", "act", "put 1 stale-reads.1 x").body()).contains("reserved");
         assertThat(request("POST", "act", "stale yes").body()).contains("must be 'on' or 'off', not 'yes'");
         assertThat(request("GET", "stale-report", "").statusCode()).isEqualTo(404);
