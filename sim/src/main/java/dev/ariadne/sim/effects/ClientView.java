@@ -3,6 +3,8 @@ package dev.ariadne.sim.effects;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.effects.ClientMismatch.Kind;
 import dev.ariadne.sim.effects.Operation.Attempt;
@@ -41,9 +43,9 @@ final class ClientView {
      * The responses that no serial order has.
      *
      * @param wrong the mismatches that are findings by themselves
-     * @param ofDeviations the first response of each operation that may show a deviation of its rows
+     * @param ofDeviations the responses of each operation that may show a deviation of its rows
      */
-    record Mismatches(List<ClientMismatch> wrong, Map<Operation, ClientMismatch> ofDeviations) {}
+    record Mismatches(List<ClientMismatch> wrong, ListMultimap<Operation, ClientMismatch> ofDeviations) {}
 
     ClientView(Specification specification, Service service, Observer observer, List<Operation> priming) {
         this.specification = specification;
@@ -74,7 +76,7 @@ final class ClientView {
                 compareResponses(operation, trialsOf(operation, snapshot)).ifPresent(mismatches::add);
             }
         }
-        Mismatches result = new Mismatches(new ArrayList<>(), new HashMap<>());
+        Mismatches result = new Mismatches(new ArrayList<>(), LinkedListMultimap.create());
         mismatches.forEach(each -> addTo(result, each, snapshot));
         List<ClientMismatch> ofReads = awaitRightReads(added, snapshot);
         if (!ofReads.isEmpty()) {
@@ -86,7 +88,7 @@ final class ClientView {
 
     private void addTo(Mismatches result, ClientMismatch mismatch, Snapshot snapshot) {
         if (mayShowUnusualRows(mismatch, snapshot)) {
-            result.ofDeviations.putIfAbsent(mismatch.operation(), mismatch);
+            result.ofDeviations.put(mismatch.operation(), mismatch);
         } else {
             result.wrong.add(mismatch);
         }

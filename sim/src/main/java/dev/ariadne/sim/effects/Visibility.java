@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects;
 
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Sets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,14 +14,14 @@ final class Visibility {
     static final String REASON =
             "it differs from the serial orders, but no response, stub or topic shows the difference";
 
-    /** The visible deviations, each with the sentences that say what shows it and how to declare it correct. */
+    /** The visible deviations, each with the remarks for its report. */
     final Map<Deviation, String> visible = new LinkedHashMap<>();
 
     /** The tables and columns whose deviations are all invisible. */
     final Set<String> invisiblePlaces = new TreeSet<>();
 
-    /** @param responses the response that shows the rows of an operation, if there is one */
-    Visibility(List<Deviation> deviations, Map<Operation, ClientMismatch> responses, ClientView view) {
+    /** @param responses the responses that show the rows of each operation */
+    Visibility(List<Deviation> deviations, ListMultimap<Operation, ClientMismatch> responses, ClientView view) {
         for (Deviation deviation : deviations) {
             explain(deviation, responses, view)
                     .ifPresentOrElse(
@@ -30,21 +31,25 @@ final class Visibility {
     }
 
     private static Optional<String> explain(
-            Deviation deviation, Map<Operation, ClientMismatch> responses, ClientView view) {
+            Deviation deviation, ListMultimap<Operation, ClientMismatch> responses, ClientView view) {
         Optional<Operation> owner = Optional.ofNullable(deviation.operation());
         return switch (deviation.kind()) {
             case SENT ->
                 Optional.of(
                         "The service has sent this difference to a stub or a topic.\n" + remedy(deviation, Set.of()));
             case STORED ->
-                owner.map(responses::get)
-                        .map(response -> "A response differs too: " + response.describeValues() + ".\n"
-                                + remedy(deviation, response.places()));
+                owner.filter(responses::containsKey).map(operation -> describe(deviation, responses.get(operation)));
             case DATE ->
                 owner.flatMap(operation -> view.requestThatReturns(
                                 operation, deviation.diff().lines.get(0).after()))
                         .map(request -> request + " returns this date.\n" + remedy(deviation, Set.of()));
         };
+    }
+
+    private static String describe(Deviation deviation, List<ClientMismatch> responses) {
+        Set<String> places = new TreeSet<>();
+        responses.forEach(response -> places.addAll(response.places()));
+        return "A response differs too: " + responses.get(0).describeValues() + ".\n" + remedy(deviation, places);
     }
 
     private static String remedy(Deviation deviation, Set<String> ofResponse) {

@@ -111,6 +111,21 @@ class DeviationsTest {
     }
 
     @Test
+    void remedy_names_each_response_that_shows_an_addition() {
+        EffectsCheck.Result result = FakeService.check(showing(
+                "member",
+                app -> app.handle(id -> {
+                    if (!app.has("member", id)) {
+                        app.insert("member", "name", id, "points", app.isHit ? 20 : 10);
+                    }
+                    app.body = app.jsonOf("member", id);
+                })));
+
+        assertThat(result.differences().get(0).data().detail())
+                .endsWith(".ignoring(\"member.points\", \"GET /0.body/points\", \"POST /1.body/points\").");
+    }
+
+    @Test
     void read_of_another_table_does_not_show_an_addition() {
         assertThat(verdictOf(
                         Disturbance.FAULTS,
