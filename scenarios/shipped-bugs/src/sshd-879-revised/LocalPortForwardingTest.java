@@ -1,6 +1,5 @@
 package org.apache.sshd;
 
-import static dev.ariadne.sim.check.GenericCheck.TRAFFIC_COLLAPSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
@@ -82,7 +81,6 @@ class LocalPortForwardingTest {
     }
 
     private static void run(Sim sim, Scenario scenario) {
-        sim.accept(TRAFFIC_COLLAPSE, "The payload sizes vary.");
         // TcpipServerChannel has a known race between EOF and close.
         sim.ignoreViolation("ChannelToPortHandler.handleEof()");
         sim.workload("app", () -> {

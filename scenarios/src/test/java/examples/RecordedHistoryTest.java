@@ -72,7 +72,7 @@ class RecordedHistoryTest {
         return sim.server("server", RegisterServer.class).readyOnPort(7000);
     }
 
-    @SimTest(seeds = 5, strict = true)
+    @SimTest(seeds = 5)
     void register_is_linearizable(Sim sim) {
         sim.server("server", RegisterServer.class).readyOnPort(7000);
 
@@ -91,7 +91,7 @@ class RecordedHistoryTest {
         Linearizability.assertHolds(Models.register(), history);
     }
 
-    @SimTest(seeds = 5, strict = true)
+    @SimTest(seeds = 5)
     void timeouts_and_a_killed_client_leave_the_history_linearizable(Sim sim) {
         Machine server = addServer(sim);
         Recorder history = new Recorder(sim.world()::now);
@@ -116,7 +116,7 @@ class RecordedHistoryTest {
                 .hasSize(40);
     }
 
-    @SimTest(seeds = 2, strict = true)
+    @SimTest(seeds = 2)
     void restart_of_an_in_memory_server_is_reported_as_a_lost_write(Sim sim) {
         Machine server = addServer(sim);
         Recorder history = new Recorder();
@@ -131,7 +131,7 @@ class RecordedHistoryTest {
                 .hasMessageStartingWith("The history is not linearizable: lost write.\n");
     }
 
-    @SimTest(seeds = 2, strict = true)
+    @SimTest(seeds = 2)
     void summary_counts_recorded_operations_separately_from_attempts(Sim sim) {
         Recorder history = new Recorder().treatAsFailed(NumberFormatException.class);
         sim.clients(2, client -> {

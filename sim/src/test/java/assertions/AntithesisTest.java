@@ -272,7 +272,7 @@ class AntithesisTest {
         assertThat(SAMPLES.failures("no_rich_account"))
                 .singleElement()
                 .asString()
-                .contains("Never reached: an account is rich");
+                .contains("No run reached: an account is rich");
     }
 
     @Test

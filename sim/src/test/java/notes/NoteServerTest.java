@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 // The report of a failure includes the command that replays it.
 @Tag("live")
 class NoteServerTest {
-    @SimTest(seeds = 50, strict = true)
+    @SimTest(seeds = 50)
     void acknowledged_notes_survive_faults(Sim sim) {
         var server = sim.server("server", NoteServer.class).readyOnPort(7000);
         List<String> notes = IntStream.range(0, 100).mapToObj(i -> "note " + i).toList();

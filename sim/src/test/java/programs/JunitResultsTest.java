@@ -65,7 +65,7 @@ class JunitResultsTest {
     @Test
     void failed_assumption_skips_only_its_seed() throws IOException {
         assertThat(run("assumes_an_even_seed")).containsExactly("SUCCESSFUL 4 seeds: ");
-        assertThat(read("assumes_an_even_seed/report.txt")).contains("2 seeds passed", "Skipped: 2 seeds");
+        assertThat(read("assumes_an_even_seed/report.txt")).contains("2 seeds passed", "An assumption skipped 2 seeds");
     }
 
     @Test
@@ -104,17 +104,19 @@ class JunitResultsTest {
     }
 
     @Test
-    void unfinished_client_causes_a_warning_but_a_server_does_not() throws IOException {
-        assertThat(run("ends_early")).containsExactly("SUCCESSFUL 2 seeds: ");
-        assertThat(read("ends_early/report.txt"))
-                .containsOnlyOnce("warning (seed 1 and 1 more): The code on client was still running")
+    void unfinished_client_is_a_finding_but_a_server_is_not() {
+        assertThat(run("ends_early"))
+                .singleElement()
+                .asString()
+                .startsWith("FAILED")
+                .contains("The code on client was still running")
                 .doesNotContain("on server");
     }
 
     @Test
-    void failure_report_and_page_show_warnings() throws IOException {
-        assertThat(run("would_throw").get(0)).contains("warning: The code on app had not started");
-        assertThat(read("would_throw/1.html")).contains("<p class=\"warning\">warning: The code on app");
+    void failure_report_and_page_show_notes() throws IOException {
+        assertThat(run("would_throw").get(0)).contains("note: The code on app had not started");
+        assertThat(read("would_throw/1.html")).contains("<p class=\"remark\">The code on app");
     }
 
     @Test
@@ -129,7 +131,7 @@ class JunitResultsTest {
         assertThat(read("has_faults/report.txt"))
                 .contains("3 seeds passed", "Operations: ", "completed operations")
                 .containsPattern("Injected faults: \\d+ CRASH\n")
-                .contains("Requested but never happened: SYNC_FAILURE");
+                .contains("These faults never happened: SYNC_FAILURE");
     }
 
     @Test
@@ -157,7 +159,7 @@ class JunitResultsTest {
         assertThat(onlyResult("sleeps_longer_in_the_first_run")).startsWith("SUCCESSFUL");
         assertThat(read("sleeps_longer_in_the_first_run/report.txt"))
                 .containsSubsequence(
-                        "warning: The first run of seed 1 differs",
+                        "note: The first run of seed 1 differs",
                         "First event that differs",
                         "lambda$sleeps_longer_in_the_first_run");
     }

@@ -32,7 +32,7 @@ class PlantedBugsTest {
         "order_of_identity_hashes, order_of_a_linked_map, in order"
     })
     void some_seed_finds_the_bug_and_its_replay_is_identical(String wrong, String right, String told) {
-        List<String> found = BUGS.failures(wrong);
+        List<String> found = BUGS.failures(wrong, "vary=false"); // a seed alone does not replay a varied run
         assertThat(found).isNotEmpty();
         String first = found.get(0);
         assertThat(first).contains(told);

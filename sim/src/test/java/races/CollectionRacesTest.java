@@ -28,7 +28,7 @@ class CollectionRacesTest {
 
     private static Sim run(int seed, Map<String, String> knobs) {
         Sim sim = RUNS.plan("program", new Plan("sim", seed, new TreeMap<>(knobs), List.of(), List.of()));
-        assertThat(sim.violation()).isNull();
+        assertThat(Runs.describe(sim)).startsWith(outcomeOf(sim) == Outcome.HARMFUL ? "Data race" : "passed");
         assertThat(Simulator.of(sim).logs().get("server")).contains("finished");
         return sim;
     }

@@ -80,7 +80,7 @@ class RaceDetectorTest {
         Sim plain = run(program, Map.of());
 
         assertThat(racesOf(checked)).containsExactly(subject);
-        assertThat(Simulator.of(checked).plan().knobs()).containsKey(Knob.RACE_DETECTOR.label);
+
         assertThat(racesOf(plain)).isEmpty();
         assertThat(checked.world().trace().hash())
                 .isEqualTo(plain.world().trace().hash());

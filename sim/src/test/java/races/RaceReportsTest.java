@@ -63,20 +63,20 @@ class RaceReportsTest {
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
-        @SimTest(seeds = 2, strict = true)
+        @SimTest(seeds = 2)
         void helper_of_the_test(Sim sim) {
             sim.client("app", () -> new Orderings().unlockedGet());
             sim.run();
         }
 
-        @SimTest(seeds = 2, strict = true)
+        @SimTest(seeds = 2)
         void server(Sim sim) {
             sim.server("server", Server.class);
             sim.client("app", () -> Thread.sleep(2_000));
             sim.run();
         }
 
-        @SimTest(seeds = 2, strict = true)
+        @SimTest(seeds = 2)
         void server_with_known_bug(Sim sim) {
             sim.server("server", Server.class);
             sim.client("app", () -> Thread.sleep(2_000));
@@ -148,22 +148,20 @@ class RaceReportsTest {
     }
 
     @Test
-    void race_in_test_code_is_only_a_question_even_in_a_strict_test() throws IOException {
+    void race_in_test_code_fails_only_a_strict_test() {
         assertThat(samples.failures("helper_of_the_test")).isEmpty();
-        assertThat(samples.summary("helper_of_the_test"))
+        assertThat(samples.report("helper_of_the_test", "strict=true"))
                 .containsSubsequence(
-                        "Data race on Orderings.map (HashMap)",
+                        "Orderings.map (HashMap)",
+                        "sim.ignoreViolation",
                         "calls put",
                         "at races.Orderings",
                         "calls get",
-                        "at races.Orderings",
-                        "sim.ignoreViolation",
-                        "-Dsim.seed=2")
-                .containsPattern("question +\\S+ +DATA_RACE: Orderings.map");
+                        "at races.Orderings");
     }
 
     @Test
-    void same_race_in_a_server_fails_a_strict_test() {
+    void same_race_in_a_server_fails_any_test() {
         assertThat(samples.report("server")).startsWith("Data race").contains("Orderings.map (HashMap)");
     }
 
@@ -183,9 +181,9 @@ class RaceReportsTest {
     }
 
     @Test
-    void accepted_question_does_not_hide_a_harmful_race_on_the_same_field(@TempDir Path top) throws IOException {
+    void accepted_harmless_race_does_not_hide_a_harmful_race_on_the_same_field(@TempDir Path top) throws IOException {
         assertThat(samples.failures("registry", "top=" + top, "accept=true")).isEmpty();
-        assertThat(samples.summary("registry")).containsPattern("accepted +\\S+ +DATA_RACE: .*NAMES");
+        assertThat(samples.summary("registry")).containsPattern("accepted +\\S+ +Data race: .*NAMES");
 
         System.setProperty(IS_HARMFUL, "true");
         try {
@@ -206,19 +204,17 @@ class RaceReportsTest {
     }
 
     @Test
-    void race_on_a_hash_map_warns_and_fails_a_strict_test_and_its_replays() throws IOException {
-        assertThat(samples.failures("program")).isEmpty();
-        String id = find("warning +(\\S+) +DATA_RACE", samples.summary("program"));
-        String report = samples.report("program", "strict=true");
+    void race_on_a_hash_map_fails_the_test_and_its_replays() {
+        String report = samples.report("program");
 
-        assertThat(report).contains(id, "backingMap (HashMap)");
-        assertThat(samples.report("program", "strict=true", "plan=" + find("-Dsim.verify=(\\S+plan)", report)))
+        assertThat(report).contains("backingMap (HashMap)");
+        assertThat(samples.report("program", "plan=" + find("-Dsim.verify=(\\S+plan)", report)))
                 .startsWith("Data race");
-        assertThat(samples.report("program", "strict=true", "seed=2")).startsWith("Data race");
+        assertThat(samples.report("program", "seed=2")).startsWith("Data race");
     }
 
     @Test
-    void only_a_race_on_the_data_of_the_failure_prevents_a_verification() throws IOException {
+    void only_a_race_on_the_data_of_the_failure_prevents_a_verification() {
         String verify = "verify=" + find("-Dsim.verify=(\\S+plan)", samples.report("sessions", "failures=1"));
 
         assertThat(samples.report("sessions_with_locked_put", verify))
@@ -226,6 +222,5 @@ class RaceReportsTest {
                 .contains("Sessions.byId (HashMap)")
                 .doesNotContain("Sessions.requests");
         assertThat(samples.failures("sessions_with_both_locks", verify)).isEmpty();
-        assertThat(samples.summary("sessions_with_both_locks")).contains("Sessions.requests");
     }
 }

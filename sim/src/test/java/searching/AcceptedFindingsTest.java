@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.google.common.collect.ObjectArrays;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -74,28 +76,20 @@ class AcceptedFindingsTest {
             assertThat(condition).isFalse();
         }
 
-        private static void logError() {
-            try {
-                System.out.println(System.getProperty("absent").length());
-            } catch (RuntimeException e) {
-                System.out.println("failed: " + e);
-            }
-        }
-
         @SimTest(seeds = 3, strict = true)
         void operations(Sim sim) {
             if (bugs.contains("slow") && sim.seed() == SLOW_SEED) {
                 Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
             }
             sim.workload("app", this::operate).threads(1);
-            if (bugs.contains("NullPointer") && sim.seed() == 2) {
-                sim.client("logger", Samples::logError);
-            }
+
             sim.run();
             if (bugs.contains("rare") && sim.seed() != 2) {
                 return;
             }
-            Stream.of("leak", "spin").filter(bugs::contains).forEach(Simulator.of(sim)::warn);
+            Stream.of("leak", "spin")
+                    .filter(bugs::contains)
+                    .forEach(name -> Simulator.of(sim).alarms().raise(GenericCheck.MISSING_TIMEOUT, new Alarm(name)));
             assertAll(
                     () -> assertThat(bugs.contains("stock")).as("stock").isFalse(),
                     () -> assertThat(bugs.contains("price")).as("price").isFalse());
@@ -168,9 +162,9 @@ class AcceptedFindingsTest {
         assertThat(job("operations", "vary stock")).singleElement().asString().contains("[stock]");
     }
 
-    @ParameterizedTest
-    @CsvSource({"spin, Warning in a strict test", "NullPointer, Programming error"})
-    void new_warning_fails_a_strict_run_that_an_accepted_failure_ends(String added, String headline) {
+    @Test
+    void new_finding_fails_a_run_that_an_accepted_failure_would_end() {
+        String added = "spin";
         assertThat(job("operations", "rare lose leak stock", "accept=true")).isEmpty();
         assertThat(job("operations", "rare lose leak stock")).isEmpty();
 
@@ -180,11 +174,10 @@ class AcceptedFindingsTest {
                 .asString()
                 .containsPattern("failure .*" + added)
                 .containsPattern("accepted .*stock");
-        String plan = "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", failures.get(0));
-        assertThat(job("operations", "rare lose leak stock " + added, plan))
+        assertThat(job("operations", "rare lose leak stock " + added, "seed=2"))
                 .singleElement()
                 .asString()
-                .startsWith(headline);
+                .startsWith("Missing timeout");
     }
 
     @Test
@@ -281,7 +274,7 @@ class AcceptedFindingsTest {
     }
 
     @Test
-    void accepting_the_flaky_tests_of_a_build_does_not_hide_a_finding(@TempDir Path project) {
+    void finding_of_a_simulation_is_accepted_together_with_those_of_existing_tests(@TempDir Path project) {
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(Regression.class))
                 .configurationParameters(Map.of(
@@ -298,10 +291,7 @@ class AcceptedFindingsTest {
                         "sim.top",
                         project.toString()));
 
-        assertThat(Launches.execute(request))
-                .singleElement()
-                .asString()
-                .startsWith("FAILED")
-                .contains("seed 2");
+        assertThat(Launches.execute(request)).singleElement().asString().startsWith("SUCCESSFUL");
+        assertThat(project.resolve(AcceptedFile.NAME)).content().contains("seed 2");
     }
 }

@@ -17,6 +17,7 @@ import dev.ariadne.sim.workload.Workload;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -69,7 +70,8 @@ class CostlySearchTest {
         }
 
         private static void call(String host, String text) throws IOException {
-            try (Socket socket = new Socket(host, 80)) {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(host, 80), 3_000);
                 socket.setSoTimeout(3_000);
                 new DataOutputStream(socket.getOutputStream()).writeUTF(text);
                 var unused = new DataInputStream(socket.getInputStream()).readByte();
@@ -195,7 +197,7 @@ class CostlySearchTest {
         @SimTest(seeds = 50)
         void takes_a_cpu_second(Sim sim) {
             shop(sim, 0, Faults.of(FaultKind.PAUSE, FaultKind.RESET).during(Duration.ofSeconds(2)));
-            if (!Simulator.of(sim).alarms().isAccepted(GenericCheck.RECOVERY)) { // omits the reference run
+            if (Simulator.of(sim).alarms().settings.isOn(GenericCheck.RECOVERY)) { // omits the reference run
                 Duration end = Duration.parse(System.getProperty(START)).plusMillis(1_100L * Math.min(3, countRun()));
                 while (Deadline.cpuTime().compareTo(end) < 0) {
                     Thread.onSpinWait();
@@ -275,7 +277,7 @@ class CostlySearchTest {
     @Test
     void no_further_seed_starts_after_the_deadline() throws IOException {
         assertThat(LAUNCHES.failures("outlasts_a_second", "time=1s")).isEmpty();
-        assertThat(LAUNCHES.summary("outlasts_a_second")).contains("1 seed passed", "Not run: 7 seeds");
+        assertThat(LAUNCHES.summary("outlasts_a_second")).contains("1 seed passed", "The search omitted 7 seeds");
     }
 
     @AfterEach
@@ -291,8 +293,9 @@ class CostlySearchTest {
     }
 
     @Test
-    void strict_test_fails_if_its_first_run_differs_after_a_costly_boot() {
-        assertThat(LAUNCHES.report("first_run_differs_after_its_boot")).contains("not deterministic");
+    void first_run_that_alone_differs_is_named_in_the_summary() throws IOException {
+        assertThat(LAUNCHES.failures("first_run_differs_after_its_boot")).isEmpty();
+        assertThat(LAUNCHES.summary("first_run_differs_after_its_boot")).contains("differs from its repetition");
     }
 
     private static String shortJob(String limit, Path folder) throws IOException {

@@ -50,16 +50,17 @@ class ReleasedFindingsTest {
     }
 
     @Test
-    void old_entry_accepts_its_finding_until_it_is_refined() throws IOException {
-        assertThat(job("lost")).isEmpty();
-        assertThat(SAMPLE.summary("once"))
-                .contains(OLD_ID + " in ariadne-accepted.txt is imprecise")
-                .doesNotContain("stale  ");
+    void old_entry_fails_its_test_until_it_is_refined() throws IOException {
+        assertThat(job("lost"))
+                .singleElement()
+                .asString()
+                .contains("refine it with -Dsim.accept")
+                .doesNotContain("stale ");
 
         assertThat(job("lost", "accept=true")).isEmpty();
         assertThat(entries()).singleElement().asString().doesNotContain(OLD_ID);
         assertThat(job("lost")).isEmpty();
-        assertThat(SAMPLE.summary("once")).doesNotContain("imprecise");
+        assertThat(SAMPLE.summary("once")).doesNotContain("refine it");
         assertThat(job("lost doubled")).singleElement().asString().containsPattern("failure .*but was: 2");
     }
 

@@ -66,7 +66,7 @@ class CoverageGapSamples {
         Machine writer = sim.server("writer", Writer.class).readyOnLog("ready");
         sim.server("spared", Spared.class).readyOnLog("ready");
         sim.client("user", () -> Thread.sleep(6_000));
-        sim.run(Faults.of(FaultKind.KILL, FaultKind.CLOG).on(writer).during(Duration.ofSeconds(2)));
+        sim.run(Faults.of(FaultKind.KILL, FaultKind.RESET).on(writer).during(Duration.ofSeconds(2)));
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // the sample needs an enum with state

@@ -25,7 +25,7 @@ class CoverageGapsTest {
                 .containsPattern("Omitted steps before the fault window: \\S+ on writer\n")
                 .containsPattern("Omitted steps after the fault window: \\S+ on writer\n")
                 .containsPattern("Omitted steps on machines that the faults spare: .* on spared")
-                .contains("Servers that the faults spare: spared", "Requested but never happened: CLOG")
+                .contains("Servers that the faults spare: spared", "These faults never happened: RESET")
                 .containsPattern("never ran: (CoverageGapSamples.java:\\d+(, |\n)){2}(?!CoverageGap)")
                 .doesNotContain("effect of fault", "random times", "did not begin");
     }
@@ -45,7 +45,7 @@ class CoverageGapsTest {
     void summary_names_enums_with_state_mapped_files_and_the_timeouts_of_futures() throws IOException {
         assertThat(samples.failures("hidden_state")).isEmpty();
         assertThat(samples.summary("hidden_state"))
-                .contains("Cache keeps its field ids when store restarts", "Not tested: store maps a file")
+                .contains("Cache keeps its field ids when store restarts", "- store maps a file")
                 .containsPattern("never expired: 7 s at \\S+, 8 s at \\S+\n")
                 .doesNotContain("Size keeps");
     }
@@ -54,7 +54,7 @@ class CoverageGapsTest {
     void console_and_summary_name_the_disk_faults_that_the_usual_faults_have_omitted() throws IOException {
         assertThat(consoleAndSummary("late_files"))
                 .allSatisfy(text -> assertThat(text)
-                        .containsPattern("Not tested: writer writes files.*WRITE_FAILURE")
+                        .containsPattern("- writer writes files.*WRITE_FAILURE")
                         .doesNotContain("DISK_FULL"));
     }
 

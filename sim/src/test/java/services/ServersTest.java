@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static services.TestServers.PORT;
 import static services.TestServers.ping;
 
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
@@ -83,7 +84,8 @@ class ServersTest {
     }
 
     @SimTest(seeds = 1)
-    void a_server_that_exits_is_restarted_with_a_warning(Sim sim) {
+    void a_server_that_exits_is_restarted(Sim sim) {
+        sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The client asks the server to exit.");
         sim.server("echo", Echo.class).readyOnPort(PORT);
         sim.client("client", client -> {
             client.attempt(() -> ping("echo", 0, 500));
@@ -175,6 +177,7 @@ class ServersTest {
     }
 
     static void exitsAfterUnobservedStartup(Sim sim) {
+        sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The servers are meant to exit.");
         sim.server("port", () -> new ServerSocket(PORT).close()).readyOnPort(PORT);
         sim.server("udp", () -> new DatagramSocket(PORT).close()).readyOnPort(PORT);
         sim.server("log", () -> System.out.println("up")).readyOnLog("up");

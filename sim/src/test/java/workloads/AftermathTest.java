@@ -4,10 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.PassedFinding;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -69,7 +66,7 @@ class AftermathTest {
 
     /** In seed 5, the system idles. */
     private static Sim run(String method, String knob, String fault) throws Exception {
-        Sim run = RUNS.plan(
+        Sim run = RUNS.whole(
                 method,
                 PlanText.read("ariadne-plan 1\nscenario sim\nseed 5\nknob %s\nfault 2000000000 %s\nend\n"
                         .formatted(knob, fault)));
@@ -86,10 +83,9 @@ class AftermathTest {
             keeps entries   | GROWTH: workloads.Proxy.pending on proxy has               | Proxy.<init>
             leaks pools     | GROWTH: proxy has                                          | Proxy.failed
             loses heartbeat | DEAD_TASK: The periodic task workloads.Proxy.beat on proxy | Proxy.beat
-            repeats         | RETRY_STORM: proxy repeated a request                      | Echo.call
             """)
-    void lasting_effect_of_an_outage_warns(String mode, String start, String place) throws Exception {
-        assertThat(run(mode).warnings())
+    void lasting_effect_of_an_outage_is_a_finding(String mode, String start, String place) throws Exception {
+        assertThat(Runs.findings(run(mode)))
                 .singleElement()
                 .asString()
                 .startsWith(start)
@@ -108,7 +104,7 @@ class AftermathTest {
                 "catches up"
             })
     void correct_reaction_passes(String mode) throws Exception {
-        assertThat(run(mode).warnings()).isEmpty();
+        assertThat(Runs.findings(run(mode))).isEmpty();
     }
 
     @ParameterizedTest
@@ -121,76 +117,20 @@ class AftermathTest {
                 "keeps entries and warns"
             })
     void reading_the_size_does_not_excuse_the_growth_of_a_queue(String mode) throws Exception {
-        assertThat(run(mode).warnings()).singleElement().asString().startsWith("GROWTH: workloads.Proxy.pending");
+        assertThat(Runs.findings(run(mode))).singleElement().asString().startsWith("GROWTH: workloads.Proxy.pending");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"drains", "keeps 500 entries", "keeps 500 entries in advance", "keeps 500 entries and warns"})
-    void queue_that_drains_or_may_have_a_limit_is_only_listed(String mode) throws Exception {
+    void queue_that_drains_or_may_have_a_limit_passes(String mode) throws Exception {
         Sim run = run(mode);
 
-        assertThat(run.warnings()).isEmpty();
-        assertThat(questions(run, GenericCheck.DOUBTFUL_GROWTH))
-                .singleElement()
-                .asString()
-                .startsWith("workloads.Proxy.pending");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"keeps 500 entries, 1", "keeps 8 entries, 0", "drains, 0"})
-    void small_queue_is_a_question_if_only_its_presumed_limit_prevents_a_warning(String mode, int lines)
-            throws Exception {
-        Sim run = run("proxy", "mode " + MODES.indexOf(mode), "cut-link from=2 to=1 for=2500000000");
-
-        assertThat(run.warnings()).isEmpty();
-        assertThat(questions(run, GenericCheck.DOUBTFUL_GROWTH))
-                .hasSize(lines)
-                .allMatch(line -> line.matches("(?s)workloads.Proxy.pending on proxy has 1?\\d elements.*"));
-    }
-
-    private static List<String> questions(Sim run, GenericCheck check) {
-        return Simulator.of(run).alarms().verdict().passedFindings().stream()
-                .filter(each -> each.kind() == PassedFinding.Kind.QUESTION
-                        && each.warning().startsWith(check.name()))
-                .map(each -> each.violation().detail())
-                .toList();
+        assertThat(Runs.findings(run)).isEmpty();
     }
 
     private static void repeatFrom(long millis, Runnable task) {
         var unused = Executors.newScheduledThreadPool(1).scheduleAtFixedRate(task, millis, 100, TimeUnit.MILLISECONDS);
-    }
-
-    static void pingsAtFixedRate(Sim sim) {
-        long pingsAfterDelay = sim.pick("pings", 1, 250);
-        sim.server("server", Echo.class);
-        sim.workload("app", () -> {
-                    Echo echo = new Echo(60_000);
-                    repeatFrom(0, () -> {
-                        try {
-                            long start = System.nanoTime();
-                            echo.call("ping");
-                            for (int i = 1; i < pingsAfterDelay && System.nanoTime() - start > 5e9; i++) {
-                                echo.call("ping");
-                            }
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
-                    return id -> Echo.once(id, 500);
-                })
-                .threads(1);
-        sim.run(Faults.of(FaultKind.PAUSE).during(ofSeconds(20)));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, 0", "250, 1"})
-    void late_periodic_task_is_a_storm_only_if_one_execution_repeats_its_request(int pings, int warnings)
-            throws Exception {
-        assertThat(run("pingsAtFixedRate", "pings " + pings, "pause node=1 for=15000000000")
-                        .warnings())
-                .hasSize(warnings)
-                .allMatch(warning -> warning.startsWith("RETRY_STORM"));
     }
 
     static void endsTask(Sim sim) {
@@ -208,11 +148,10 @@ class AftermathTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "3000, 1"})
-    void task_that_ends_before_the_first_fault_does_not_warn(int millis, int warnings) throws Exception {
-        assertThat(run("endsTask", "millis " + millis, "pause node=1 for=1000000000")
-                        .warnings())
-                .hasSize(warnings)
-                .allMatch(warning -> warning.startsWith("DEAD_TASK"));
+    void task_that_ends_before_the_first_fault_is_not_a_finding(int millis, int findings) throws Exception {
+        assertThat(Runs.findings(run("endsTask", "millis " + millis, "pause node=1 for=1000000000")))
+                .hasSize(findings)
+                .allMatch(finding -> finding.startsWith("DEAD_TASK"));
     }
 
     /** After a reset, this client times out for a while, either before or after it reconnects. */
@@ -248,10 +187,9 @@ class AftermathTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void reset_explains_timeouts_only_until_the_client_has_reconnected(int reconnects) throws Exception {
-        assertThat(run("pausesAfterReset", "reconnects " + reconnects, "reset one=1 other=2")
-                        .warnings())
+        assertThat(Runs.findings(run("pausesAfterReset", "reconnects " + reconnects, "reset one=1 other=2")))
                 .hasSize(reconnects)
-                .allMatch(warning -> warning.contains("had reconnected, and then sent nothing"));
+                .allMatch(finding -> finding.contains("had reconnected, and then sent nothing"));
     }
 
     static void failsOnce(Sim sim) {
@@ -275,14 +213,12 @@ class AftermathTest {
             pause node=3         | 1
             cut-link from=4 to=1 | 1
             """)
-    void fault_explains_a_failure_only_if_the_workload_depends_on_its_victim(String fault, int warnings)
+    void fault_explains_a_failure_only_if_the_workload_depends_on_its_victim(String fault, int findings)
             throws Exception {
         Sim run = run("failsOnce", "workload.idle-inspection false", fault + " for=1000000");
-
-        assertThat(questions(run, GenericCheck.DOUBTFUL_ERROR)).isEmpty();
-        assertThat(run.warnings())
-                .hasSize(warnings)
-                .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
+        assertThat(Runs.findings(run))
+                .hasSize(findings)
+                .allMatch(finding -> finding.contains("hit no machine or link that app depends on"));
     }
 
     private static final class Progress {
@@ -313,15 +249,12 @@ class AftermathTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1"})
-    void fault_reaches_another_workload_only_through_a_shared_variable(int counter, int warnings) throws Exception {
+    void fault_reaches_another_workload_only_through_a_shared_variable(int counter, int findings) throws Exception {
         Sim run = run("failsBesideAnotherWorkload", "counter " + counter, "pause node=1 for=1000000");
 
-        assertThat(run.warnings())
-                .hasSize(warnings)
-                .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
-        assertThat(questions(run, GenericCheck.DOUBTFUL_ERROR))
-                .hasSize(1 - warnings)
-                .allMatch(line -> line.contains("the failure of app-20 only through a variable"));
+        assertThat(Runs.findings(run))
+                .hasSize(findings)
+                .allMatch(finding -> finding.contains("hit no machine or link that app depends on"));
     }
 
     static void failsMinutesLater(Sim sim) {
@@ -344,8 +277,7 @@ class AftermathTest {
     void unrelated_fault_does_not_extend_the_time_that_an_earlier_fault_explains() throws Exception {
         String faults = "pause node=1 for=1000000\nfault 390000000000 pause node=2 for=1000000";
 
-        assertThat(run("failsMinutesLater", "workload.idle-inspection false", faults)
-                        .warnings())
+        assertThat(Runs.findings(run("failsMinutesLater", "workload.idle-inspection false", faults)))
                 .singleElement()
                 .asString()
                 .contains("a race after 500", "hit no machine or link that app depends on");

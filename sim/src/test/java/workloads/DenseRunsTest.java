@@ -14,26 +14,21 @@ class DenseRunsTest {
 
     @Test
     void barrier_exposes_a_stranded_thread_that_the_next_round_would_rescue() {
-        assertThat(samples.report("lost_signal", "strict=true", "shrink=0", "failures=1"))
+        assertThat(samples.report("lost_signal", "shrink=0", "failures=1"))
                 .startsWith("Operation never ended")
                 .contains("This is a dense run");
     }
 
     @Test
-    void failure_of_a_dense_run_only_warns_and_its_command_replays_it() throws IOException {
-        assertThat(samples.failures("double_release")).isEmpty();
-        String summary = samples.summary("double_release");
-
-        assertThat(summary).contains("8 seeds passed", "warning (dense run ", "[releases]");
-        assertThat(samples.report("double_release", "plan=" + find("Replay: .*-Dsim.plan=(\\S+)", summary)))
-                .contains("[releases]");
+    void failure_of_a_dense_run_fails_the_test() {
+        assertThat(samples.report("double_release", "shrink=0")).contains("[releases]", "of the search for races");
     }
 
     @Test
     void stalls_shrink_to_the_race_with_the_timer_and_replay_from_the_plan() {
-        String report = samples.report("double_release", "strict=true", "failures=1");
+        String report = samples.report("double_release", "failures=1");
 
-        assertThat(report).startsWith("Race on isDone").contains("A stall is a fault", "-Dsim.strict=true");
+        assertThat(report).startsWith("Race on isDone").contains("A stall is a fault");
         assertThat(samples.report("double_release", "plan=" + find("Replay: .*-Dsim.plan=(\\S+)", report)))
                 .contains(find("(hash \\w+)", report));
     }
@@ -44,7 +39,7 @@ class DenseRunsTest {
         String summary = samples.summary("single_release");
 
         assertThat(summary).containsPattern("Dense runs: 8 of 8 further runs passed, with [\\d,]{3,} stalls");
-        assertThat(samples.failures("single_release", "dense=false", "strict=false"))
+        assertThat(samples.failures("single_release", "dense=false", "vary=false"))
                 .isEmpty();
         assertThat(samples.summary("single_release"))
                 .contains(find("(hash \\w+)", summary))
@@ -68,12 +63,12 @@ class DenseRunsTest {
     }
 
     @Test
-    void later_runs_step_over_a_known_assertion() {
-        assertThat(samples.failures("two_assertions", "shrink=0", "dense=false"))
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("[early]"),
-                        second -> assertThat(Launches.wholeReport(second))
-                                .contains("[late]", "that may have caused this one"));
+    void assertion_in_every_run_hides_a_later_one_until_it_is_ignored() {
+        assertThat(samples.report("two_assertions", "shrink=0", "dense=false"))
+                .contains("[early]")
+                .doesNotContain("[late]");
+        assertThat(samples.report("ignored_assertion", "shrink=0", "dense=false"))
+                .contains("[late]");
     }
 
     @Test
@@ -92,32 +87,23 @@ class DenseRunsTest {
     }
 
     @Test
-    void ignored_assertion_is_not_stepped_over() {
-        assertThat(samples.failures("ignored_assertion", "shrink=0", "dense=false"))
-                .noneMatch(report -> report.contains("[late]"));
-    }
-
-    @Test
-    void test_without_faults_lists_its_tolerated_errors() throws IOException {
+    void test_without_faults_lists_its_gaps() throws IOException {
         assertThat(samples.failures("tolerates")).isEmpty();
 
         assertThat(samples.summary("tolerates").replaceAll("java:\\d+", "java"))
                 .containsSubsequence(
-                        "Tolerated: DenseSamples.java caught a failed write and continued: NoSuchFileException",
-                        "Tolerated: An attempt of reader failed before any fault, with NoSuchFileException",
-                        "Tolerated: app logged ERROR cannot append app-1 (-Dsim.seed=1)",
-                        "Not tested: The counter at DenseSamples.java reached ",
+                        "Not checked:",
+                        "- The counter at DenseSamples.java reached ",
                         "but never its threshold of 5000",
-                        "Not tested: The test class never calls Journal.truncate",
+                        "- The test class never calls Journal.truncate",
                         "coverage.html");
     }
 
     @Test
-    void strict_test_fails_on_any_warning_unless_the_option_overrides_it() {
-        assertThat(samples.report("warns", "shrink=0"))
-                .startsWith("Warning in a strict test")
+    void server_that_exits_without_a_fault_fails_the_test() {
+        assertThat(samples.report("exits", "shrink=0"))
+                .startsWith("Failure without a fault")
                 .contains("exited with status 3");
-        assertThat(samples.failures("warns", "strict=false")).isEmpty();
     }
 
     @Test

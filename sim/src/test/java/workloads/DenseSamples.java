@@ -201,7 +201,7 @@ class DenseSamples {
     }
 
     @SimTest(seeds = 1, strict = true)
-    void warns(Sim sim) {
+    void exits(Sim sim) {
         sim.server("server", () -> {
             Thread.sleep(2_000);
             System.exit(3);

@@ -1,32 +1,27 @@
 package workloads;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import services.Runs;
 
-/** An error needs a fault that can explain it. These tests are not strict, so each finding is a warning. */
+/** An error needs a fault that can explain it.  */
 @Tag("live")
 class ErrorRuleTest {
-    private static List<String> warnings(String method) {
-        Sim run = new Runs(ErrorRuleTest.class).seed(method, 1);
+    private static List<String> findings(String method) {
+        Sim run = new Runs(ErrorRuleTest.class).whole(method, 1);
         assertThat(Runs.describe(run)).isEqualTo("passed");
-        return run.warnings();
+        return Runs.findings(run);
     }
 
     private static void run(Sim sim, Workload.Operation operation) {
@@ -51,26 +46,11 @@ class ErrorRuleTest {
 
     @Test
     void failures_of_the_reference_run_do_not_become_the_standard_unless_they_are_declared() {
-        assertThat(warnings("failsSometimes"))
+        assertThat(findings("failsSometimes"))
                 .singleElement()
                 .asString()
                 .startsWith("FAILURE_WITHOUT_FAULT: The operation app-3 failed");
-        assertThat(warnings("declaresFailures")).isEmpty();
-    }
-
-    static void mostlyFails(Sim sim) {
-        sim.workload("app", id -> {
-                    if (!id.matches(".*[2468]0")) {
-                        throw new IOException("busy");
-                    }
-                })
-                .expecting(IOException.class);
-        sim.run();
-    }
-
-    @Test
-    void declared_exception_does_not_hide_that_nearly_all_operations_fail() {
-        assertThat(warnings("mostlyFails")).singleElement().asString().contains("so the test checks little");
+        assertThat(findings("declaresFailures")).isEmpty();
     }
 
     static void endsLate(Sim sim) {
@@ -79,53 +59,8 @@ class ErrorRuleTest {
 
     @Test
     void late_end_within_the_tolerance_is_a_finding() {
-        assertThat(warnings("endsLate"))
+        assertThat(findings("endsLate"))
                 .containsExactly("TIME_LIMIT: The operation app-2 ended after 1500 ms, but its limit is 1000 ms.");
-    }
-
-    static void logsError(Sim sim) {
-        run(sim, id -> {
-            try {
-                // The handler first catches many ordinary failures, which must not crowd the bug out.
-                System.out.println(id.equals("app-30") ? id.substring(99) : Files.readString(Path.of("missing")));
-            } catch (Exception e) {
-                System.err.println(e);
-            }
-        });
-    }
-
-    static void forgetsFuture(Sim sim) {
-        run(sim, id -> new FutureTask<>(() -> id.substring(99)).run());
-    }
-
-    @Test
-    void logged_or_dropped_programming_error_is_a_finding() {
-        assertThat(warnings("logsError"))
-                .singleElement()
-                .asString()
-                .contains("PROGRAMMING_ERROR: StringIndexOutOfBounds", "The handler at ErrorRuleTest.java");
-        assertThat(warnings("forgetsFuture")).singleElement().asString().contains("whose result was never retrieved");
-    }
-
-    static void handlesErrors(Sim sim) {
-        run(sim, id -> {
-            try {
-                System.out.println(id.substring(99));
-            } catch (IndexOutOfBoundsException e) {
-                System.out.println("too short");
-            }
-            try {
-                checkArgument(id.isEmpty(), "bad request");
-            } catch (RuntimeException e) {
-                System.out.println("rejected");
-            }
-            assertThatThrownBy(() -> id.substring(99)).isInstanceOf(IndexOutOfBoundsException.class);
-        });
-    }
-
-    @Test
-    void intended_exceptions_are_not_findings() {
-        assertThat(warnings("handlesErrors")).isEmpty();
     }
 
     static void waitsForLock(Sim sim) {

@@ -63,7 +63,7 @@ class ExpiryTest {
                 fault 2000000000 cut-link from=2 to=1 for=4000000000
                 end
                 """;
-        return RUNS.plan(method, PlanText.read(plan.formatted(MODES.indexOf(mode))));
+        return RUNS.whole(method, PlanText.read(plan.formatted(MODES.indexOf(mode))));
     }
 
     private static Sim run(String method, String mode) throws IOException {
@@ -75,13 +75,13 @@ class ExpiryTest {
     @ParameterizedTest
     @ValueSource(strings = {"timer", "access", "rare access", "insertion"})
     void entries_that_expire_after_ten_minutes_are_not_a_leak(String mode) throws Exception {
-        assertThat(run("server", mode).warnings()).isEmpty();
+        assertThat(Runs.findings(run("server", mode))).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"never", "wrong comparison", "reconnect"})
     void entries_that_do_not_expire_are_a_leak(String mode) throws Exception {
-        assertThat(run("server", mode).warnings())
+        assertThat(Runs.findings(run("server", mode)))
                 .singleElement()
                 .asString()
                 .startsWith("GROWTH: workloads.FailureLog.failedAt on proxy has");
@@ -95,8 +95,8 @@ class ExpiryTest {
 
     @Test
     void wait_does_not_fail_a_test_whose_login_expires() throws Exception {
-        assertThat(run("serverWithLogin", "timer").warnings()).isEmpty();
-        assertThat(run("serverWithLogin", "never").warnings())
+        assertThat(Runs.findings(run("serverWithLogin", "timer"))).isEmpty();
+        assertThat(Runs.findings(run("serverWithLogin", "never")))
                 .singleElement()
                 .asString()
                 .startsWith("GROWTH");
@@ -121,7 +121,10 @@ class ExpiryTest {
 
     @Test
     void embedded_store_waits_before_it_is_reopened() throws Exception {
-        assertThat(run("embedded", "timer").warnings()).isEmpty();
-        assertThat(Runs.describe(replay("embedded", "never"))).startsWith("Growth after faults");
+        assertThat(Runs.findings(run("embedded", "timer"))).isEmpty();
+        assertThat(Runs.findings(run("embedded", "never")))
+                .singleElement()
+                .asString()
+                .startsWith("GROWTH");
     }
 }

@@ -378,7 +378,7 @@ class FirstRunTest {
         System.setProperty(STATUS, statusIfSoldOut);
 
         assertThat(SAMPLES.failures("tight_stock")).isEmpty();
-        assertThat(takeConsole()).contains("32 races", "warning: The first run does not count");
+        assertThat(takeConsole()).contains("32 races", "- The first run does not count");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.ariadne.sim.workload.Concurrently;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,10 +64,10 @@ class GenericChecksTest {
         sim.run(Faults.of(BLACK_HOLE).during(ofSeconds(6)));
     }
 
-    private static List<String> warnings(String method, long seed) {
-        Sim run = RUNS.seed(method, seed);
+    private static List<String> findings(String method, long seed) {
+        Sim run = RUNS.whole(method, seed);
         assertThat(Runs.describe(run)).isEqualTo("passed");
-        return run.warnings();
+        return Runs.findings(run);
     }
 
     private static String topOfStack(Sim run) {
@@ -108,8 +109,8 @@ class GenericChecksTest {
     }
 
     @Test
-    void client_that_stays_slow_warns() {
-        assertThat(String.join("", warnings("keepsItsBackoff", 1))).contains("is still slow after the faults");
+    void client_that_stays_slow_does_not_recover() {
+        assertThat(RUNS.failure("keepsItsBackoff")).contains("has not fully recovered", "took at least 150");
     }
 
     /** Opens its port before it checks its lock file, so it is ready for a moment in each start. The argument is the lock's lifetime in seconds. */
@@ -154,14 +155,15 @@ class GenericChecksTest {
                 .startsWith("No recovery")
                 .containsPattern("server exited 1\\d times in that period, last with status 3")
                 .contains("The directory is locked.");
-        assertThat(Simulator.of(run).alarms().verdict().newFinding(false))
-                .as("the finding that later runs would continue past")
-                .isEmpty();
+        assertThat(Simulator.of(run).alarms().end().isFatal()).isTrue();
     }
 
     @Test
-    void crash_loop_that_ends_by_itself_only_warns() {
-        assertThat(warnings("expiringLock", 1)).anyMatch(warning -> warning.contains("exited with status 3"));
+    void crash_loop_that_ends_by_itself_passes() {
+        Sim run = RUNS.seed("expiringLock", 1);
+
+        assertThat(Runs.describe(run)).isEqualTo("passed");
+        assertThat(run.warnings()).anyMatch(note -> note.contains("exited with status 3"));
     }
 
     /** Two of three operations always fail, and after the first outage five of six do if the client is broken. */
@@ -176,9 +178,10 @@ class GenericChecksTest {
                         throw e;
                     }
                     if (calls.incrementAndGet() % period.get() != 0) {
-                        throw new IOException("conflict");
+                        throw new ProtocolException("conflict");
                     }
                 })
+                .expecting(ProtocolException.class)
                 .threads(4);
         killServer(sim);
     }
@@ -261,9 +264,9 @@ class GenericChecksTest {
 
     @Test
     void recovery_may_begin_shortly_before_its_limit() {
-        assertThat(warnings("closesBeforeTheLimit", 1)).isEmpty();
+        assertThat(findings("closesBeforeTheLimit", 1)).isEmpty();
         assertThat(RUNS.failure("closesAfterTheLimit")).contains("has not recovered 400 s after");
-        assertThat(warnings("closesBeforeARaisedLimit", 1)).isEmpty();
+        assertThat(findings("closesBeforeARaisedLimit", 1)).isEmpty();
     }
 
     // Operations that take too long.
@@ -283,7 +286,7 @@ class GenericChecksTest {
 
     @Test
     void fault_excuses_a_slow_operation_only_while_it_lasts() {
-        assertThat(warnings("isOnlyPaused", 1)).isEmpty();
+        assertThat(findings("isOnlyPaused", 1)).isEmpty();
         assertThat(RUNS.failure("isPausedAndSlow"))
                 .startsWith("Time limit exceeded: The operation app-1 ")
                 .contains("Faults of its machine explain at most");
@@ -341,26 +344,21 @@ class GenericChecksTest {
         connectDuringPartition(sim, TIMEOUT);
     }
 
-    static void mustHaveTimeouts(Sim sim) {
-        sim.failOn(GenericCheck.MISSING_TIMEOUT);
-        connectsWithoutTimeout(sim);
-    }
-
     static void acceptsMissingTimeout(Sim sim) {
         sim.accept(GenericCheck.MISSING_TIMEOUT, "The caller has a deadline of its own.");
         connectsWithoutTimeout(sim);
     }
 
     @Test
-    void missing_timeout_warns_unless_the_test_decides_otherwise() {
-        assertThat(warnings("connectsWithoutTimeout", 1))
+    void missing_timeout_fails_unless_the_test_turns_the_check_off() {
+        assertThat(findings("connectsWithoutTimeout", 1))
                 .singleElement()
                 .asString()
                 .startsWith("MISSING_TIMEOUT: app, thread main")
                 .contains("without a timeout", "within 500 ms", "Echo.<init>");
-        assertThat(warnings("retriesItsConnect", 1)).isEmpty();
-        assertThat(warnings("acceptsMissingTimeout", 1)).isEmpty();
-        assertThat(RUNS.failure("mustHaveTimeouts")).startsWith("Missing timeout: app");
+        assertThat(findings("retriesItsConnect", 1)).isEmpty();
+        assertThat(findings("acceptsMissingTimeout", 1)).isEmpty();
+        assertThat(RUNS.failure("connectsWithoutTimeout")).startsWith("Missing timeout: app");
     }
 
     private static void awaitTask(Sim sim, Task task) {
@@ -391,8 +389,8 @@ class GenericChecksTest {
 
     @Test
     void wait_for_concurrent_tasks_lacks_a_timeout_only_if_a_task_does() {
-        assertThat(warnings("taskHasLongTimeout", 1)).isEmpty();
-        assertThat(warnings("taskHasNoTimeout", 1)).singleElement().asString().startsWith("MISSING_TIMEOUT");
+        assertThat(findings("taskHasLongTimeout", 1)).isEmpty();
+        assertThat(findings("taskHasNoTimeout", 1)).singleElement().asString().startsWith("MISSING_TIMEOUT");
     }
 
     static void isPausedDuringAShortWait(Sim sim) {
@@ -411,7 +409,7 @@ class GenericChecksTest {
 
     @Test
     void pause_of_the_process_is_not_a_missing_timeout() {
-        assertThat(warnings("isPausedDuringAShortWait", 1)).isEmpty();
+        assertThat(findings("isPausedDuringAShortWait", 1)).isEmpty();
     }
 
     // Exceptions.
@@ -482,8 +480,8 @@ class GenericChecksTest {
     }
 
     @Test
-    void programming_error_in_an_attempt_only_warns() {
-        assertThat(warnings("attemptsEmptyList", 1))
+    void programming_error_in_an_attempt_is_a_finding() {
+        assertThat(findings("attemptsEmptyList", 1))
                 .singleElement()
                 .asString()
                 .startsWith("PROGRAMMING_ERROR: app")
@@ -572,7 +570,7 @@ class GenericChecksTest {
                     InputStream file = Files.newInputStream(log);
                     forgotten.add(file);
                     forgotten.add(current.getAndSet(new Echo(TIMEOUT)));
-                    new Thread(GenericChecksTest::awaitResponse, "waiter").start();
+
                     throw e;
                 }
             };
@@ -581,23 +579,13 @@ class GenericChecksTest {
         assertThat(forgotten).isNotEmpty();
     }
 
-    private static void awaitResponse() {
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     @Test
-    void idle_system_shows_leaked_files_and_sockets_and_stuck_threads() {
-        assertThat(warnings("leaksWhenReconnecting", IDLE_SEED))
-                .hasSize(3)
+    void idle_system_shows_leaked_files_and_sockets() {
+        assertThat(findings("leaksWhenReconnecting", IDLE_SEED))
+                .hasSize(2)
                 .anyMatch(text -> text.startsWith("LEAK: app has") && text.contains("open files when it is idle"))
                 .anyMatch(text -> text.matches(".* It has not closed /?log\\."))
-                .anyMatch(text -> text.startsWith("LEAK: app has not closed") && text.contains("server:7000"))
-                .anyMatch(
-                        text -> text.startsWith("STUCK_THREAD: app, thread waiter") && text.contains("awaitResponse"));
+                .anyMatch(text -> text.startsWith("LEAK: app has not closed") && text.contains("server:7000"));
     }
 
     @Test
@@ -606,74 +594,13 @@ class GenericChecksTest {
         String knob = "workload.idle-inspection";
 
         assertThat(plan.knobs()).containsEntry(knob, "false");
-        assertThat(RUNS.plan("leaksWhenReconnecting", plan.withKnob(knob, "true"))
-                        .warnings())
-                .anyMatch(text -> text.startsWith("STUCK_THREAD"));
+        assertThat(Runs.findings(RUNS.whole("leaksWhenReconnecting", plan.withKnob(knob, "true"))))
+                .anyMatch(text -> text.contains("open files when it is idle"));
         assertThat(Runs.describe(RUNS.plan("leaksWhenReconnecting", plan.withKnob(knob, "yes"))))
                 .contains("must be true or false, but is 'yes'");
     }
 
-    // Traffic.
-
-    static void buffersForever(Sim sim) {
-        AtomicBoolean isOffline = new AtomicBoolean();
-        against(sim, () -> id -> {
-            try {
-                if (!isOffline.get()) {
-                    Echo.once(id.repeat(10), TIMEOUT);
-                }
-            } catch (IOException e) {
-                isOffline.set(true);
-            }
-        });
-        killServer(sim);
-    }
-
-    @Test
-    void operations_that_succeed_without_sending_cause_a_warning() {
-        assertThat(warnings("buffersForever", 1))
-                .singleElement()
-                .asString()
-                .startsWith("TRAFFIC_COLLAPSE: After the faults, app sends 0 bytes");
-    }
-
-    /** The sizes vary without faults too, and the operations after an outage happen to be small. */
-    static void sendsSmallRequestsLast(Sim sim) {
-        AtomicInteger calls = new AtomicInteger();
-        AtomicBoolean hasFailed = new AtomicBoolean();
-        against(sim, () -> id -> {
-            int call = calls.incrementAndGet();
-            try {
-                Echo.once(call == 1 || (call > 15 && !hasFailed.get()) ? id.repeat(200) : id, TIMEOUT);
-            } catch (IOException e) {
-                hasFailed.set(true);
-                throw e;
-            }
-        });
-        killServer(sim);
-    }
-
-    /** Every fourth operation is large, but the recovery has fewer operations than that. */
-    static void recoversWithFewOperations(Sim sim) {
-        AtomicInteger calls = new AtomicInteger();
-        AtomicBoolean hasFailed = new AtomicBoolean();
-        against(sim, () -> id -> {
-            try {
-                Echo.once(calls.incrementAndGet() % 4 == 1 && !hasFailed.get() ? id.repeat(400) : id, TIMEOUT);
-                Thread.sleep(hasFailed.get() ? 3_000 : 0);
-            } catch (IOException e) {
-                hasFailed.set(true);
-                throw e;
-            }
-        });
-        killServer(sim);
-    }
-
-    @Test
-    void series_of_small_operations_is_not_a_collapse() {
-        assertThat(warnings("recoversWithFewOperations", 1)).noneMatch(warning -> warning.startsWith("TRAFFIC"));
-        assertThat(warnings("sendsSmallRequestsLast", 1)).isEmpty();
-    }
+    // Busy loops.
 
     static void reconnectsAtOnce(Sim sim) {
         Machine server = sim.server("server", Echo.class);
@@ -703,11 +630,12 @@ class GenericChecksTest {
     }
 
     @Test
-    void busy_loops_and_reconnections_without_backoff_cause_warnings() {
-        assertThat(warnings("reconnectsAtOnce", 1))
+    void busy_loops_and_reconnections_without_backoff_are_optional_findings() {
+        assertThat(RUNS.failure("spins")).isEqualTo("passed");
+        assertThat(findings("reconnectsAtOnce", 1))
                 .singleElement()
                 .asString()
                 .contains("BUSY_LOOP", "reconnects to server:7000 without a backoff");
-        assertThat(warnings("spins", 1)).singleElement().asString().contains("BUSY_LOOP", "spinning", "spins");
+        assertThat(findings("spins", 1)).singleElement().asString().contains("BUSY_LOOP", "spinning", "spins");
     }
 }

@@ -189,9 +189,9 @@ class HttpScriptTest {
     }
 
     @Test
-    void recurring_errors_of_the_final_check_warn() {
+    void recurring_errors_of_the_final_check_fail() {
         assertThat(result("cold cache", shop -> put().afterPowerLoss(shop).get("/orders/{id}")))
-                .startsWith("passed")
+                .startsWith("Failure without a fault")
                 .contains("had to repeat", "returned 500");
     }
 

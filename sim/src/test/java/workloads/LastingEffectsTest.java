@@ -29,7 +29,9 @@ class LastingEffectsTest {
 
     private static String result(String method) {
         Sim run = RUNS.seed(method, 1);
-        return Runs.describe(run) + run.warnings() + Simulator.of(run).tolerated();
+        return Runs.describe(run)
+                + run.warnings()
+                + Simulator.of(run).alarms().remarks.gaps();
     }
 
     private static Workload.Operation failingAt(IntPredicate fails) {

@@ -94,7 +94,7 @@ class RetryStormTest {
                 fault 500000000 pause node=1 for=2000000000
                 end
                 """;
-        return RUNS.plan(method, PlanText.read(plan.formatted(mode)));
+        return RUNS.whole(method, PlanText.read(plan.formatted(mode)));
     }
 
     private static Sim run(String method, int mode) throws IOException {
@@ -103,12 +103,12 @@ class RetryStormTest {
         return run;
     }
 
-    private static List<String> warnings(String method, int mode) throws IOException {
-        return run(method, mode).warnings();
+    private static List<String> findings(String method, int mode) throws IOException {
+        return Runs.findings(run(method, mode));
     }
 
     private static List<String> identities(Sim run) {
-        return Simulator.of(run).alarms().verdict().passedFindings().stream()
+        return Simulator.of(run).alarms().observations().stream()
                 .map(finding -> Evidence.identify(finding.where(), Wording.of(finding.where())))
                 .toList();
     }
@@ -124,7 +124,7 @@ class RetryStormTest {
     @ParameterizedTest
     @FieldSource("STORMS")
     void retries_without_a_pause_are_a_storm(String mode) throws Exception {
-        assertThat(warnings("storm", STORMS.indexOf(mode)))
+        assertThat(findings("storm", STORMS.indexOf(mode)))
                 .singleElement()
                 .asString()
                 .startsWith("RETRY_STORM: app repeated a request");
@@ -133,14 +133,14 @@ class RetryStormTest {
     @ParameterizedTest
     @FieldSource("CORRECT")
     void independent_or_paced_requests_are_not_a_storm(String mode) throws Exception {
-        assertThat(warnings("correct", CORRECT.indexOf(mode))).isEmpty();
+        assertThat(findings("correct", CORRECT.indexOf(mode))).isEmpty();
     }
 
     @Test
-    void only_a_storm_of_one_task_or_against_an_outage_fails_a_test_that_is_not_strict() throws Exception {
-        assertThat(Runs.describe(replay("forbiddenStorm", 0))).contains("app repeated a request");
-        assertThat(Runs.describe(replay("forbiddenStorm", 1))).contains("app repeated a request");
-        assertThat(warnings("forbiddenStorm", 2)).singleElement().asString().startsWith("RETRY_STORM");
+    void only_requests_that_get_errors_are_a_storm() throws Exception {
+        assertThat(findings("forbiddenStorm", 0)).singleElement().asString().startsWith("RETRY_STORM");
+        assertThat(findings("forbiddenStorm", 1)).isEmpty();
+        assertThat(findings("forbiddenStorm", 2)).isEmpty();
     }
 
     /** The proxy's only thread sends one request for each client. Those requests are equal only after the pause. */
@@ -166,6 +166,6 @@ class RetryStormTest {
 
     @Test
     void one_thread_that_serves_many_clients_is_not_a_storm() throws Exception {
-        assertThat(warnings("manyClients", 0)).isEmpty();
+        assertThat(findings("manyClients", 0)).isEmpty();
     }
 }

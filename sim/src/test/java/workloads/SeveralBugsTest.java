@@ -3,10 +3,13 @@ package workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import searching.Launches;
 
 /** One bug must not hide the next from the search. */
@@ -15,18 +18,23 @@ class SeveralBugsTest {
     private final Launches samples = new Launches(SeveralBugsSamples.class);
 
     @Test
-    void later_runs_continue_past_a_known_finding_and_their_plans_replay() throws IOException {
-        List<String> reports = samples.failures("early_error_and_no_recovery", "shrink=0");
+    void bug_in_every_run_hides_a_later_one_only_until_it_is_accepted(@TempDir Path top) throws IOException {
+        String test = "early_error_and_no_recovery";
+        assertThat(samples.report(test, "shrink=0", "top=" + top))
+                .startsWith("Programming error at SeveralBugsSamples.java");
 
-        assertThat(reports).hasSize(2);
-        assertThat(reports.get(0)).startsWith("Programming error at SeveralBugsSamples.java");
-        String second = Launches.wholeReport(reports.get(1));
-        assertThat(second)
-                .startsWith("No recovery at Echo.java")
-                .contains("This run also has a failure that is reported separately");
-        String plan = find("Replay: .*-Dsim.plan=(\\S+)", reports.get(1));
-        assertThat(samples.report("early_error_and_no_recovery", "plan=" + plan))
-                .contains(find("(hash \\w+)", second));
+        samples.failures(test, "accept=true", "top=" + top);
+        Path file = top.resolve(AcceptedFile.NAME);
+        Files.write(
+                file,
+                Files.readAllLines(file).stream()
+                        .filter(line -> !line.contains("No recovery"))
+                        .toList());
+        String report = samples.report(test, "shrink=0", "top=" + top);
+
+        assertThat(report).startsWith("No recovery at Echo.java").containsPattern("accepted .*Programming error");
+        assertThat(samples.report(test, "top=" + top, find("Replay: .*-Dsim.((seed|plan)=[^\\s']+)", report)))
+                .startsWith("No recovery");
     }
 
     @Test
@@ -38,12 +46,9 @@ class SeveralBugsTest {
     }
 
     @Test
-    void dying_thread_of_a_library_fails_the_test_but_does_not_end_the_search() {
-        assertThat(samples.failures("dying_thread_and_lost_state", "shrink=0"))
-                .satisfiesExactly(
-                        first ->
-                                assertThat(first).startsWith("Assertion failed").contains("[starts]"),
-                        second -> assertThat(second).startsWith("Uncaught NoSuchElementException"));
+    void dying_thread_of_a_library_fails_the_test() {
+        assertThat(samples.report("dying_thread_and_lost_state", "shrink=0"))
+                .startsWith("Uncaught NoSuchElementException");
     }
 
     @Test

@@ -3,7 +3,7 @@ package workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
@@ -53,8 +53,8 @@ class UnobservedServersTest {
                 .recoveringWithin(Duration.ofSeconds(30))
                 .checkingEffects();
         sim.run();
-        assertThat(Simulator.of(sim).tolerated())
-                .filteredOn(gap -> gap.kind() == Tolerated.Kind.UNOBSERVED_DATA)
+        assertThat(Simulator.of(sim).alarms().remarks.gaps())
+                .filteredOn(gap -> gap.kind() == Gap.Kind.UNOBSERVED_DATA)
                 .map(gap -> gap.description().replaceAll("(,|\\. ).*", ""))
                 .containsExactly("the contents of provider.body", "any data on cache");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import searching.Launches;
@@ -16,29 +15,21 @@ class VariedRunsTest {
     private final Launches samples = new Launches(VariedSamples.class);
 
     @Test
-    void failure_that_needs_a_variation_only_warns_and_leaves_the_seeds_unchanged() throws IOException {
-        assertThat(samples.failures(TEST)).isEmpty();
-        String summary = samples.summary(TEST);
-        assertThat(summary).contains("10 seeds passed", "warning (varied run ", "[listing]");
-        assertThat(samples.report(TEST, "plan=" + find("Replay: .*-Dsim.plan=(\\S+)", summary)))
-                .contains("[listing]");
-
-        assertThat(samples.failures(TEST, "vary=false", "strict=true")).isEmpty();
-        assertThat(samples.summary(TEST)).contains(find("(hash \\w+)", summary));
+    void failure_that_needs_a_variation_fails_the_test() {
+        assertThat(samples.report(TEST, "shrink=0")).contains("[listing]");
+        assertThat(samples.failures(TEST, "vary=false")).isEmpty();
     }
 
     @Test
     void summary_says_if_the_time_limit_has_prevented_all_varied_runs() throws IOException {
-        for (String strict : List.of("strict=false", "strict=true")) {
-            assertThat(samples.failures("outlasts_a_second", strict, "time=1s", "seeds=10", "threads=1"))
-                    .isEmpty();
-            assertThat(samples.summary("outlasts_a_second")).contains("Not run: the varied runs");
-        }
+        assertThat(samples.failures("outlasts_a_second", "time=1s", "seeds=10", "threads=1"))
+                .isEmpty();
+        assertThat(samples.summary("outlasts_a_second")).contains("The search omitted the varied runs");
     }
 
     @Test
-    void report_of_a_strict_test_names_only_the_necessary_variation() {
-        String report = samples.report(TEST, "strict=true", "failures=1");
+    void report_names_only_the_necessary_variation() {
+        String report = samples.report(TEST, "failures=1");
 
         assertThat(report)
                 .containsOnlyOnce("The run fails only if")

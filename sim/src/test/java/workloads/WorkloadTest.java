@@ -237,8 +237,7 @@ class WorkloadTest {
     void a_script_fails_on_a_wrong_response_and_if_it_never_succeeds() {
         assertThat(RUNS.failure("wrongResponse"))
                 .contains("GET /notes/other returned 200 with \"none\", which does not contain \"note user-1\"");
-        assertThat(RUNS.failure("wrongPath"))
-                .contains("No operation of user succeeds, even without faults", "PUT /typo/user-", "returned 404");
+        assertThat(RUNS.failure("wrongPath")).contains("No fault can explain that", "PUT /typo/user-", "returned 404");
     }
 
     static void addsStoreTooLate(Sim sim) {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 // To test your own service, replace the main class, the client's code and the assertion.
 // The report of a failure includes the command that replays it.
 class NoteServerTest {
-    @SimTest(seeds = 50, strict = true)
+    @SimTest(seeds = 50)
     void acknowledged_notes_survive_faults(Sim sim) {
         var server = sim.server("server", NoteServer.class).readyOnPort(7000);
         List<String> notes = IntStream.range(0, 100).mapToObj(i -> "note " + i).toList();

@@ -44,7 +44,7 @@ class ServersTest {
         Programs.require("redis-server");
     }
 
-    @SimTest(seeds = 2, strict = true)
+    @SimTest(seeds = 2)
     void acknowledged_notes_survive(Sim sim) {
         Machine notes = sim.server("notes", Linux.program("node"), "/notes.js");
         notes.environment("SYNC", "yes").readyOnPort(8080).write("/notes.js", NOTES);

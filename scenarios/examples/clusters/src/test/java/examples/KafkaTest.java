@@ -18,7 +18,7 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 
 class KafkaTest {
-    @SimTest(seeds = 1, hangSeconds = 300, strict = true)
+    @SimTest(seeds = 1, hangSeconds = 300)
     void acknowledged_records_survive_a_broker_crash(Sim sim) {
         Kafka kafka = Kafka.on(sim, "kafka", 3).topic("topic");
         kafka.brokers().forEach(broker -> broker.mustStayUp());

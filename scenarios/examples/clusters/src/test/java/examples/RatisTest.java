@@ -16,7 +16,7 @@ import dev.ariadne.sim.nemesis.Faults;
 import java.util.List;
 
 class RatisTest {
-    @SimTest(seeds = 2, hangSeconds = 200, strict = true)
+    @SimTest(seeds = 2, hangSeconds = 200)
     void reads_and_writes_are_linearizable(Sim sim) {
         Cluster nodes = sim.cluster(
                         "ratis",
@@ -40,7 +40,7 @@ class RatisTest {
         Linearizability.assertHolds(Models.register(), history);
     }
 
-    @SimTest(seeds = 2, hangSeconds = 200, strict = true)
+    @SimTest(seeds = 2, hangSeconds = 200)
     void acknowledged_entries_survive_crashes(Sim sim) {
         Cluster nodes = sim.cluster(
                         "ratis",

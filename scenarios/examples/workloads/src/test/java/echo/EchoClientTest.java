@@ -8,7 +8,7 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Workload;
 
 class EchoClientTest {
-    @SimTest(seeds = 50, strict = true)
+    @SimTest(seeds = 50)
     void responses_match_requests(Sim sim) {
         sim.server("echo", EchoServer.class).readyOnPort(7000);
         Workload load = sim.workload("app", () -> {

@@ -11,7 +11,7 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Workload;
 
 class NoteWorkloadTest {
-    @SimTest(seeds = 20, strict = true)
+    @SimTest(seeds = 20)
     void no_note_is_lost(Sim sim) {
         Machine server = sim.server("server", NoteServer.class).readyOnPort(7000);
         Workload load = sim.workload("app", id -> new NoteClient("server", 7000).add(id));

@@ -7,7 +7,7 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.HttpScript;
 
 class ShopTest {
-    @SimTest(seeds = 20, strict = true)
+    @SimTest(seeds = 20)
     void each_order_is_stored_once(Sim sim) {
         Machine shop = sim.server("shop", ShopServer.class).readyOnPort(8080);
         HttpScript script = HttpScript.to("http://shop:8080")

@@ -2,6 +2,7 @@ package dev.ariadne.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.JavaProgram;
@@ -29,6 +30,7 @@ public record ProgramRun(Sim sim, Machine machine) {
     public static ProgramRun of(long seed, int processes, Function<Sim, Machine> server) {
         Machine[] machine = new Machine[1];
         Sim run = Plays.play(seed, sim -> {
+            sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The program may exit with any status.");
             machine[0] = server.apply(sim);
             for (int i = 0; i < processes; i++) {
                 machine[0].start();

@@ -141,7 +141,6 @@ class DocumentedBlocksTest {
                     install.md | Likely cause | .ci/checks/template
                     install.md | mvn package | .ci/release/archive
                     install.md | tar xzf | .ci/release/archive
-                    search-reference.md | Tolerated: | by hand
                     search.md | EchoClientTest | by hand
                     search.md | mvn test | example
                     junit.md | @OnMachine | not run

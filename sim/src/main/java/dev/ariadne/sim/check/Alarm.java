@@ -43,6 +43,11 @@ public final class Alarm extends AssertionError {
         return this;
     }
 
+    /** Like {@link #formerly}, for a failure that version 0.7.0 reported as a warning with the given text. */
+    public Alarm formerlyWarning(String text) {
+        return formerly("Warning in a strict test", new Alarm(text));
+    }
+
     public Optional<Former> former() {
         return Optional.ofNullable(former);
     }

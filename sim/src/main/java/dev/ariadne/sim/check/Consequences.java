@@ -1,87 +1,64 @@
 package dev.ariadne.sim.check;
 
 import static dev.ariadne.sim.check.GenericCheck.CAPACITY;
-import static dev.ariadne.sim.check.GenericCheck.FAILURE_WITHOUT_FAULT;
 import static dev.ariadne.sim.check.GenericCheck.GROWTH;
 import static dev.ariadne.sim.check.GenericCheck.LEAK;
 import static dev.ariadne.sim.check.GenericCheck.RECOVERY;
-import static dev.ariadne.sim.check.GenericCheck.STUCK_THREAD;
 import static dev.ariadne.sim.check.GenericCheck.SWALLOWED_ASSERTION;
-import static dev.ariadne.sim.check.GenericCheck.TRAFFIC_COLLAPSE;
 import static dev.ariadne.sim.check.GenericCheck.UNFINISHED_OPERATION;
 
-import com.google.common.collect.ImmutableTable;
+import com.google.common.collect.ImmutableSetMultimap;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
-/** Recognizes the alarms that only restate a finding past which the run has continued. */
-final class Consequences {
-    /** The effect of a finding on a later check. */
-    enum Effect {
-        /** The check is off, and does not even run. */
-        OFF,
-        /** The check is off if the test fails anyway. It stays on after an accepted finding, because the test could otherwise pass although nothing works. */
-        OFF_IN_FAILING_TEST,
-        /** The check runs, but its alarm is a part of the finding. */
-        MERGED
-    }
-
-    /** The rows are findings, and the columns are later checks. Any failed assertion of an operation has the row of a swallowed one. */
-    private static final ImmutableTable<GenericCheck, GenericCheck, Effect> EFFECTS =
-            ImmutableTable.<GenericCheck, GenericCheck, Effect>builder()
+/** Recognizes the alarms that only restate an earlier observation of their run. */
+@Internal
+public final class Consequences {
+    /** The keys are earlier checks, and the values are the later checks that they explain. */
+    private static final ImmutableSetMultimap<GenericCheck, GenericCheck> EXPLAINED =
+            ImmutableSetMultimap.<GenericCheck, GenericCheck>builder()
                     // An operation that ends at a failed assertion may leave its resources behind.
-                    .put(SWALLOWED_ASSERTION, RECOVERY, Effect.OFF_IN_FAILING_TEST)
-                    .put(SWALLOWED_ASSERTION, FAILURE_WITHOUT_FAULT, Effect.OFF_IN_FAILING_TEST)
-                    .put(SWALLOWED_ASSERTION, CAPACITY, Effect.OFF)
-                    .put(SWALLOWED_ASSERTION, LEAK, Effect.OFF)
-                    .put(SWALLOWED_ASSERTION, GROWTH, Effect.OFF)
-                    .put(SWALLOWED_ASSERTION, TRAFFIC_COLLAPSE, Effect.OFF)
-                    // A system that has not recovered uses few connections, sends little, and is not idle as usual.
-                    .put(RECOVERY, CAPACITY, Effect.OFF)
-                    .put(RECOVERY, TRAFFIC_COLLAPSE, Effect.OFF)
-                    .put(RECOVERY, STUCK_THREAD, Effect.MERGED)
-                    .put(RECOVERY, GROWTH, Effect.MERGED)
+                    .putAll(SWALLOWED_ASSERTION, CAPACITY, LEAK, GROWTH)
+                    // A system that has not recovered uses few connections, and is not idle as usual.
+                    .putAll(RECOVERY, CAPACITY, GROWTH)
                     // An operation that never ends keeps its resources.
-                    .put(UNFINISHED_OPERATION, LEAK, Effect.MERGED)
-                    .put(UNFINISHED_OPERATION, GROWTH, Effect.MERGED)
-                    .put(UNFINISHED_OPERATION, TRAFFIC_COLLAPSE, Effect.MERGED)
-                    .buildOrThrow();
+                    .putAll(UNFINISHED_OPERATION, LEAK, GROWTH)
+                    .build();
 
     /** The checks that one long wait can trip in turn. */
     private static final Set<GenericCheck> OF_WAITS = EnumSet.of(
-            GenericCheck.TIME_LIMIT,
-            GenericCheck.MISSING_TIMEOUT,
-            GenericCheck.BUSY_LOOP,
-            UNFINISHED_OPERATION,
-            STUCK_THREAD);
+            GenericCheck.TIME_LIMIT, GenericCheck.MISSING_TIMEOUT, GenericCheck.BUSY_LOOP, UNFINISHED_OPERATION);
 
     private Consequences() {}
 
-    static boolean turnsOff(GenericCheck finding, GenericCheck later, boolean testFails) {
-        Effect effect = EFFECTS.get(finding, later);
-        return effect == Effect.OFF || (effect == Effect.OFF_IN_FAILING_TEST && testFails);
+    /** Returns whether an alarm is implied by the earlier observation of another check, or has the same evidence. */
+    public static boolean explains(Observation earlier, Observation later) {
+        GenericCheck first = earlier.abandonsOperation() ? SWALLOWED_ASSERTION : earlier.check();
+        if (first == null || later.check() == null || later.isFatal() || first == later.check()) {
+            return false;
+        }
+        return EXPLAINED.containsEntry(first, later.check())
+                || (first == GenericCheck.PROGRAMMING_ERROR
+                        && areAlike(earlier.where().getCause(), later.where().getCause()))
+                || (OF_WAITS.containsAll(List.of(first, later.check()))
+                        && haveSameLines(earlier.where(), later.where()));
     }
 
-    /** Returns whether an alarm is implied by the finding of another check, or has the same evidence. */
-    static boolean restates(Observation.OfCheck finding, Observation.OfCheck later) {
-        Throwable cause = later.alarm().getCause();
-        return finding.check() != later.check()
-                && (EFFECTS.get(finding.check(), later.check()) == Effect.MERGED
-                        || (cause != null && cause == finding.alarm().getCause())
-                        || (OF_WAITS.containsAll(List.of(finding.check(), later.check()))
-                                && haveSameLines(
-                                        finding.alarm().getStackTrace(),
-                                        later.alarm().getStackTrace())));
+    /** A run keeps only the first of several equal exceptions, so their identities cannot be compared. */
+    private static boolean areAlike(@Nullable Throwable one, @Nullable Throwable other) {
+        return one != null && other != null && one.getClass() == other.getClass() && haveSameLines(one, other);
     }
 
-    private static boolean haveSameLines(StackTraceElement[] one, StackTraceElement[] other) {
+    private static boolean haveSameLines(Throwable one, Throwable other) {
         return !linesOf(one).isEmpty() && linesOf(one).equals(linesOf(other));
     }
 
-    private static List<String> linesOf(StackTraceElement[] stack) {
-        return Arrays.stream(stack)
+    private static List<String> linesOf(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
                 .filter(frame -> frame.getModuleName() == null && frame.getLineNumber() > 0)
                 .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
                 .toList();

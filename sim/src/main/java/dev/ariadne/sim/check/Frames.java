@@ -84,9 +84,4 @@ public final class Frames {
         }
         return kept.stream().limit(SHOWN_MAX).toArray(StackTraceElement[]::new);
     }
-
-    /** Returns the innermost frame outside the JDK. */
-    static Optional<StackTraceElement> firstOutsideJdk(List<StackTraceElement> stack) {
-        return stack.stream().filter(frame -> frame.getModuleName() == null).findFirst();
-    }
 }

@@ -6,8 +6,7 @@
  * FoundationDB (Zhou et al., SIGMOD 2021, section 4), except that each point and process has its own random stream. Adding a point therefore
  * does not change the decisions of the other points.
  *
- * <p>Every check reports an {@code Observation} to the run's {@code Alarms}. {@code Verdict} derives the result of the run from those observations and
- * from the test's {@code Policy}.
+ * <p>Every check reports an {@code Observation} to the run's {@code Alarms}. The engine decides which of them fail the test.
  */
 @NullMarked
 package dev.ariadne.sim.check;

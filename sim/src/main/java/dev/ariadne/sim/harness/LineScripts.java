@@ -45,7 +45,7 @@ final class LineScripts {
         return reached;
     }
 
-    List<String> warnings() {
+    List<String> unreached() {
         return reached.entrySet().stream()
                 .filter(place -> !place.getValue())
                 .map(place -> "The action of sim.at never ran, because no machine sent a message or used its disk at "

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -32,11 +32,11 @@ final class OmittedDiskFaults {
         }
     }
 
-    void report(Consumer<Tolerated> sink) {
+    void report(Consumer<Gap> sink) {
         writesBefore.forEach((server, before) -> {
             if (RunningProcess.diskWritesOf(server) > before) {
-                sink.accept(new Tolerated(
-                        Tolerated.Kind.OMITTED_DISK_FAULTS,
+                sink.accept(new Gap(
+                        Gap.Kind.OMITTED_FAULTS,
                         "omitted disk faults",
                         server.name()
                                 + " writes files, but Faults.usual() saw no open file and omitted disk faults. Add .and("

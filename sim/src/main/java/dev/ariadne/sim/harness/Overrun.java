@@ -28,7 +28,7 @@ final class Overrun {
             Waits.poll(sim, Duration.ofSeconds(10), isOver);
         }
         if (window.hasExplicitOutages() && sim.world().now() < window.overrunEnd(false)) {
-            sim.simulator.warn("An outage was cut short, because it had used half of the run's budget."
+            sim.simulator.notChecked("An outage was cut short, because it had used half of the run's budget."
                     + " Raise eventsMax or simulatedSecondsMax, or lower Faults.lasting.");
         }
     }

@@ -18,9 +18,6 @@ public final class RunProgress {
     private Consumer<List<String>> announcements = lines -> {};
     private boolean isInSetup;
 
-    /** Whether the operation of a workload fails even without faults. */
-    boolean hasUselessOperation;
-
     /** The conditions of {@link #isInconclusive}. */
     final List<BooleanSupplier> doubts = new ArrayList<>();
 
@@ -71,6 +68,6 @@ public final class RunProgress {
      * @param followsFault whether a fault may explain the failure
      */
     public boolean hasFailedInSetup(boolean followsFault) {
-        return hasUselessOperation || (isInSetup && !followsFault);
+        return isInSetup && !followsFault;
     }
 }

@@ -55,6 +55,7 @@ public final class TestMachine {
         this.sim = sim;
         machine = sim.simulator.machine("localhost", classes);
         sim.simulator.testMachine = this;
+        sim.simulator.alarms.settings.useDefaults(false);
         Services.route(machine, new Routing() {
             @Override
             public void beforeUse() {
@@ -169,12 +170,12 @@ public final class TestMachine {
         return usesDocker;
     }
 
-    /** Warns that a simulated server differs from the container that it replaces. The summary of a build lists these sentences. */
+    /** Records that a simulated server differs from the container that it replaces. The summary of a build lists these sentences. */
     public void noteDifference(String sentence) {
         SimThread.simulate(() -> {
             if (!differences.contains(sentence)) {
                 differences.add(sentence);
-                sim.simulator.warn(sentence);
+                sim.simulator.notChecked(sentence);
             }
         });
     }

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.machine.CodeProgress;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Resources;
 import dev.ariadne.sim.machine.TestClasses;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +29,7 @@ public final class UnfinishedWork {
 
     /**
      * Calls a test method, and then checks the code that it gave to machines. Code that has not started runs now, and fails the run unless it
-     * returns at once. Code that has not finished causes a warning.
+     * returns at once. Code that has not finished is a finding.
      */
     public static <E extends Throwable> void checkAfter(Sim sim, TestMethod<E> test) throws E {
         if (sim.simulator.testMachine
@@ -39,7 +41,7 @@ public final class UnfinishedWork {
             test.call();
         } finally {
             if (sim.simulator.hasMachines()) {
-                warnAboutRealTime(sim);
+                noteRealTime(sim);
             }
         }
         if (sim.simulator.hasMachines()) {
@@ -51,17 +53,17 @@ public final class UnfinishedWork {
         return sim.simulator.added.stream().filter(CodeProgress::isPending).toList();
     }
 
-    private static void warnAboutRealTime(Sim sim) {
+    private static void noteRealTime(Sim sim) {
         List<Machine> pending = pending(sim);
         if (!pending.isEmpty()) {
-            sim.simulator.warn(neverStarted(pending));
+            sim.simulator.alarms.remarks.note(neverStarted(pending));
         }
         String unstarted = sim.simulator.participants.unstartedClients();
         if (unstarted != null && sim.violation() == null && !sim.simulator.participants.hasIncompleteRun) {
-            sim.simulator.warn(unstarted);
+            sim.simulator.alarms.remarks.note(unstarted);
         }
         for (String name : TestClasses.activeRealThreads()) {
-            sim.simulator.warn(
+            sim.simulator.notChecked(
                     "The thread " + name + " runs in real time, because the test started it outside a machine."
                             + " Start it inside a client to simulate it.");
         }
@@ -88,13 +90,23 @@ public final class UnfinishedWork {
             }
             sim.runFor(GRACE); // delivers an exception that the code has thrown
         }
+        if (sim.violation() == null
+                && sim.simulator.added.stream().anyMatch(each -> CodeProgress.interruptedAt(each) != null)) {
+            sim.runFor(GRACE); // the test may have waited only for the last effect of the code
+        }
         for (Machine machine : sim.simulator.added) {
             String place = CodeProgress.interruptedAt(machine);
             if (place != null) {
-                sim.simulator.warn(
+                String detail =
                         "The code on " + machine.name() + " was still running when the test ended, so its remaining"
                                 + " assertions were not checked. Wait for it with sim.await, or call kill() on the machine if"
-                                + " it is meant to run forever.\nat " + place);
+                                + " it is meant to run forever.\nat " + place;
+                sim.simulator.alarms.survive(
+                        "Unfinished code",
+                        detail,
+                        new Alarm(detail)
+                                .identifiedBy(Resources.withoutNumbers(machine.name()))
+                                .formerlyWarning(detail));
             }
         }
     }

@@ -4,7 +4,6 @@ import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
-import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.option.SimOption;
 import java.lang.annotation.Annotation;
@@ -101,12 +100,12 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return new Options(context::getConfigurationParameter);
     }
 
-    TestRules rules() {
+    boolean isStrict() {
         boolean isDeclared = nearest(node, SimTest.class)
                 .map(SimTest::strict)
                 .or(() -> nearest(node, OnMachine.class).map(OnMachine::strict))
                 .orElse(false);
-        return TestRules.of(options(), isDeclared);
+        return options().isOn(SimOption.STRICT, isDeclared);
     }
 
     /** Returns the limit in real time that {@code @Timeout} or JUnit's most specific default gives the test. */
@@ -150,7 +149,7 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return new BadSettingException(type().getName() + "." + method().getName() + ": " + reason);
     }
 
-    /** Returns the command that runs the test again, with the options for threads, limits and warnings that the user has set. */
+    /** Returns the command that runs the test again, with the options for threads, limits and checks that the user has set. */
     ReplayLine replayLine() {
         ReplayLine command = JupiterIds.replayLine(node.getUniqueId(), type(), method().getName());
         for (SimOption option : SimOption.values()) {

@@ -117,7 +117,7 @@ final class NestedJupiter {
             CURRENT.remove();
         }
         if (execution.failure == null && firstFailure != null) {
-            Simulator.of(sim).warn(NO_RETRY);
+            Simulator.of(sim).alarms().remarks.note(NO_RETRY);
             execution.failure = firstFailure;
         }
         execution.throwIfFailed();

@@ -39,6 +39,6 @@ public @interface OnMachine {
      */
     long hangSeconds() default 60;
 
-    /** Whether every warning of a run fails the test. {@code -Dsim.strict} replaces this setting. */
+    /** Whether all optional checks are on. {@code -Dsim.strict} replaces this setting. */
     boolean strict() default false;
 }

@@ -1,10 +1,16 @@
 package dev.ariadne.sim.junit;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.batch.Diagnoser;
+import dev.ariadne.sim.engine.batch.FindingLines;
+import dev.ariadne.sim.engine.batch.NotChecked;
+import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.report.TracedRun;
@@ -22,15 +28,13 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.loading.OwnPackages;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.story.Warnings;
-import dev.ariadne.sim.text.Secrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -77,12 +81,14 @@ final class OnMachineRunner {
 
     /** Runs the seeds until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */
     ResultNode.Results run() {
-        Map<Long, List<String>> warnings = new TreeMap<>();
+        Findings findings = new Findings(Acceptance.ofSearch(runner, options));
+        NotChecked notChecked = new NotChecked(runner);
+        boolean hasCompleteRun = false;
         Execution passed = null;
         RuntimeException assumption = null;
         for (long seed : seeds) {
             RunResult result = runner.run(seed, null);
-            SeedFailure failure = result.failure();
+            SeedFailure failure = findings.decide(RunSpec.ofSeed(seed), result).isPresent() ? result.failure() : null;
             runs.throwIfRejected();
             if (!(result instanceof Ended ended)) {
                 throw diagnose(result);
@@ -99,10 +105,11 @@ final class OnMachineRunner {
                         .filter(failed -> failed.dynamic.values().stream()
                                 .anyMatch(node -> failure.where().equals(node.failure)))
                         .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(sim, failure), null))
-                        .orElseThrow(() -> diagnose(result));
-            } else if (result.hasPassed()) {
+                        .orElseThrow(() -> diagnose(result).followedBy(FindingLines.objections(findings)));
+            } else if (!(result instanceof Skipped)) {
                 passed = execution.orElseThrow();
-                warnings.put(seed, sim.warnings());
+                hasCompleteRun |= findings.acceptance.isComplete(result);
+                notChecked.add(sim);
             } else if (assumption == null && result instanceof Skipped skipped) {
                 assumption = skipped.assumption();
             }
@@ -118,8 +125,17 @@ final class OnMachineRunner {
                     report,
                     SimTestParts.forJupiter(Objects.requireNonNull(assumption)));
         }
-        Warnings.ofSeeds(warnings)
-                .forEach(warning -> System.out.println(runner.folder.test() + ": " + Secrets.mask(warning)));
+        List<String> lines = Lists.newArrayList(Iterables.concat(
+                findings.saveAccepted(),
+                notChecked.shortLines(),
+                FindingLines.of(findings).lines()));
+        Optional<String> objection = findings.objection(hasCompleteRun);
+        if (objection.isPresent()) {
+            throw new SimFailure(List.of(objection.get()), null).followedBy(lines);
+        } else if (!lines.isEmpty()) {
+            System.out.println(runner.folder.test() + ":");
+            lines.forEach(line -> System.out.println("  " + line));
+        }
         return new ResultNode.Results(passed.dynamicByParent(), report, null);
     }
 

@@ -67,7 +67,7 @@ public @interface SimTest {
     long from() default 1;
 
     /**
-     * Whether every warning of a run fails the test, including the failures of dense runs. A strict test can fail after an upgrade that adds a check.
+     * Whether all optional checks are on.
      * {@code -Dsim.strict} replaces this setting.
      */
     boolean strict() default false;

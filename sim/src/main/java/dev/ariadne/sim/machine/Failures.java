@@ -27,7 +27,7 @@ final class Failures {
     private final List<Captured> captured = new ArrayList<>();
 
     /** The source locations of failed assertions that the program has retrieved and wrapped in an uncaught exception. */
-    private final List<String> warnedPlaces = new ArrayList<>();
+    private final List<String> reportedPlaces = new ArrayList<>();
 
     private record Captured(String thread, Throwable assertion) {}
 
@@ -83,20 +83,20 @@ final class Failures {
     }
 
     /**
-     * Records that an exception has been reported as a warning. If the exception wraps a failed assertion, the warning also covers other tasks that
+     * Records that an exception has ended a thread. If the exception wraps a failed assertion, that report also covers other tasks that
      * fail at the same source location.
      */
-    void reportedAsWarning(Throwable thrown) {
+    void reportedAsDeadThread(Throwable thrown) {
         Throwable assertion = assertion(thrown);
         if (assertion != null) {
-            warnedPlaces.add(Stacks.place(assertion));
+            reportedPlaces.add(Stacks.place(assertion));
         }
     }
 
     /** Returns a failure that the run has not seen yet, or null. */
     @Nullable
     MachineFailure unreported() {
-        captured.removeIf(other -> warnedPlaces.contains(Stacks.place(other.assertion)));
+        captured.removeIf(other -> reportedPlaces.contains(Stacks.place(other.assertion)));
         if (pending != null || captured.isEmpty()) {
             return pending;
         }

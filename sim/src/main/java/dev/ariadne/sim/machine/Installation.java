@@ -62,7 +62,7 @@ record Installation(
                 main != null && !main.isBlank(),
                 "%s has no Main-Class in its manifest. Add one, or name the class with JavaProgram.classPath.",
                 given);
-        OutdatedJar.warnOnce(jar);
+
         return new Installation(
                 String.valueOf(jar.getFileName()),
                 main.strip().replace('/', '.'),

@@ -268,7 +268,8 @@ public final class Machine {
         return this;
     }
 
-    /** Fails the run if the program exits by itself. Without this call, a server that exits is restarted after a second, with a warning. */
+    /** Fails the run if the program exits by itself. Without this call, a server that exits is restarted after a second, and only an exit
+     * before the first fault is a finding. */
     public Machine mustStayUp() {
         asServer().mustStayUp = true;
         return this;

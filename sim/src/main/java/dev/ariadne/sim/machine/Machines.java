@@ -6,7 +6,6 @@ import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.install.ProgramClasses;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Checks;
-import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.ProgramSource;
@@ -21,13 +20,8 @@ import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -54,12 +48,13 @@ public final class Machines {
     private final Relay relay;
     final ScriptedFaults scriptedFaults;
     final SwallowedAssertions swallowed = new SwallowedAssertions();
-    final DroppedErrors dropped = new DroppedErrors();
+
     final ListMultimap<Integer, Resources.Activities> activities = LinkedListMultimap.create();
-    private final Map<String, Tolerated> tolerated = new LinkedHashMap<>();
+
     final RecordedOperations recorded = new RecordedOperations();
 
-    private final Set<String> warnings = new LinkedHashSet<>();
+    boolean hasWorkload;
+
     private Checks checks;
     private boolean interleavesFields;
     private @Nullable HttpProbe probe;
@@ -94,23 +89,6 @@ public final class Machines {
     /** Must be called when the run has ended, even with a violation. */
     public void reportSwallowedAssertion() {
         swallowed.report(alarms());
-    }
-
-    /** Must be called when the test has reached its end. An error of a run that was cut short may still be on its way to a handler. */
-    public void reportDroppedErrors(DroppedErrors.FileDamage damage) {
-        dropped.report(alarms(), damage, this::tolerate);
-    }
-
-    public void forgetDroppedErrorsAfter(long nanos) {
-        dropped.forgetAfter(nanos);
-    }
-
-    public void tolerate(Tolerated error) {
-        tolerated.putIfAbsent(error.key(), error);
-    }
-
-    public List<Tolerated> tolerated() {
-        return List.copyOf(tolerated.values());
     }
 
     /** Returns whether the test has injected a fault itself, for example with {@link Machine#kill}. */
@@ -189,13 +167,8 @@ public final class Machines {
     public void close() {
         lastProcesses().forEach(MachineProcess::ended);
         relay.end();
-        dropped.clear();
-        activities.clear();
-    }
 
-    /** Returns the warnings of this run, each once, in the order in which they first occurred. */
-    public List<String> warnings() {
-        return List.copyOf(warnings);
+        activities.clear();
     }
 
     /** See {@link Relay#mostInitializers}. */
@@ -207,11 +180,6 @@ public final class Machines {
     @Internal
     public Optional<String> runningThread() {
         return relay.describeRunning();
-    }
-
-    /** Records something that the user should know but that does not fail the run. Warnings do not affect the run's hash. */
-    void warn(String warning) {
-        warnings.add(warning);
     }
 
     @Nullable

@@ -8,8 +8,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -19,20 +19,16 @@ final class OutdatedJar {
     /** The folders into which Maven and Gradle compile, relative to the jar's folder. */
     private static final List<String> CLASS_FOLDERS = List.of("classes", "../classes/java/main");
 
-    private static final Set<Path> CHECKED = ConcurrentHashMap.newKeySet();
+    private static final Map<Path, Optional<Path>> CHANGED = new ConcurrentHashMap<>();
 
     private OutdatedJar() {}
 
-    /** The warning does not fail even a strict test, because a test of an upgrade runs an old jar on purpose. */
-    static void warnOnce(Path jar) {
-        if (CHECKED.add(jar)) {
-            changedClass(jar)
-                    .ifPresent(
-                            file -> System.err.println(
-                                    "warning: The test runs old code, because "
-                                            + file.getFileName() + " has changed since " + jar
-                                            + " was built. To test the change, package the jar again, for example with \"mvn package -DskipTests\"."));
-        }
+    /** Such a jar is not a finding, because a test of an upgrade runs an old jar on purpose. */
+    static Optional<String> describe(Path jar) {
+        return CHANGED.computeIfAbsent(jar, OutdatedJar::changedClass)
+                .map(
+                        file -> "The test runs old code, because " + file.getFileName() + " has changed since " + jar
+                                + " was built. To test the change, package the jar again, for example with \"mvn package -DskipTests\".");
     }
 
     /** Returns a class file that is newer than the jar, and differs from its copy in the jar. */

@@ -81,7 +81,8 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
     /** Reading a stack can affect the program, so call this only when the test has ended. */
     Stream<Usage> usage(long since) {
         return ended.stream()
-                .filter(task -> task.time >= since && (hasProcessEnded || !isExcused(task)))
+                .filter(task ->
+                        (task.time >= since || isProgrammingError(task)) && (hasProcessEnded || !isExcused(task)))
                 .filter(task -> !hasCancelledItself(task))
                 .map(this::describe);
     }
@@ -110,6 +111,10 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
                 text,
                 List.of(stack),
                 task.thrown,
-                false);
+                isProgrammingError(task));
+    }
+
+    private static boolean isProgrammingError(Ended task) {
+        return ProgrammingErrors.find(task.thrown).isPresent();
     }
 }

@@ -3,7 +3,6 @@ package dev.ariadne.sim.machine;
 import dev.ariadne.sim.check.ErrorTypes;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.thread.Stacks;
-import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +40,7 @@ final class ProgrammingErrors {
     static Optional<Throwable> findInOperation(Throwable thrown, Predicate<String> isUserClass) {
         return chain(thrown).stream()
                 .filter(ProgrammingErrors::isError)
-                .filter(error -> error.getClass() != IllegalArgumentException.class || isUnintended(error, isUserClass))
+                .filter(error -> error.getClass() != IllegalArgumentException.class || !isThrownBy(error, isUserClass))
                 .reduce((outer, inner) -> inner);
     }
 
@@ -58,36 +57,13 @@ final class ProgrammingErrors {
         return ErrorTypes.include(thrown);
     }
 
-    /** Returns whether an exception has a type for which {@link #isUnintended} can hold. */
-    static boolean hasSuspectType(Throwable thrown) {
-        return isRejection(thrown) || ErrorTypes.include(thrown);
-    }
-
-    private static boolean isRejection(Throwable thrown) {
-        return List.of(IllegalStateException.class, IllegalArgumentException.class, NoSuchElementException.class)
-                        .contains(thrown.getClass())
-                && TraceHooks.causeOf(thrown) == null;
-    }
-
-    /**
-     * Returns whether an exception that no caller has handled is a programming error. The user's code rejects bad requests on purpose. If a library or
-     * the JDK rejects a call of the user's code, however, that code has broken a contract.
-     */
-    static boolean isUnintended(Throwable thrown, Predicate<String> isUserClass) {
-        List<StackTraceElement> stack = Arrays.stream(Stacks.of(thrown))
+    /** The user's code rejects bad arguments on purpose. If a library or the JDK rejects a call of the user's code, that code has broken a contract. */
+    private static boolean isThrownBy(Throwable thrown, Predicate<String> isUserClass) {
+        return Arrays.stream(Stacks.of(thrown))
                 .dropWhile(frame -> CHECKS.matcher(frame.getClassName() + "." + frame.getMethodName())
                         .matches())
-                .toList();
-        return hasSuspectType(thrown)
-                && !(isRejection(thrown)
-                        && (stack.isEmpty() || isUserClass.test(stack.get(0).getClassName())));
-    }
-
-    static boolean canComeFromBadData(Throwable error) {
-        return error instanceof IndexOutOfBoundsException
-                || error instanceof BufferUnderflowException
-                || error instanceof NegativeArraySizeException
-                || isRejection(error);
+                .limit(1)
+                .allMatch(frame -> isUserClass.test(frame.getClassName()));
     }
 
     /** Returns the type and the message of an exception. */

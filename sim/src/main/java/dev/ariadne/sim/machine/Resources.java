@@ -2,9 +2,9 @@ package dev.ariadne.sim.machine;
 
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.agent.SourceLine;
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.hook.memory.CollectionFields;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.socket.Repetitions;
@@ -31,8 +31,8 @@ public final class Resources {
 
     private Resources() {}
 
-    /** The periodic tasks and the requests of one process, which are kept after the process has ended. */
-    record Activities(PeriodicTasks tasks, Repetitions requests) {}
+    /** The periodic tasks, the dead threads and the requests of one process, which are kept after the process has ended. */
+    record Activities(PeriodicTasks tasks, DeadThreads threads, Repetitions requests) {}
 
     private static Stream<MachineProcess> processOf(Machine machine) {
         return RunningProcess.of(machine)
@@ -106,11 +106,6 @@ public final class Resources {
         return collections(machine, field -> !field.isWithinLimit());
     }
 
-    /** Returns those {@link #collections} that have not reached a value with which the program compares their size. */
-    public static Stream<Usage> collectionsWithUntestedLimit(Machine machine) {
-        return collections(machine, CollectionFields.Field::hasUntestedLimit);
-    }
-
     private static Stream<Usage> collections(Machine machine, Predicate<CollectionFields.Field> isWanted) {
         return processOf(machine)
                 .flatMap(process -> CollectionFields.of(process.statics()).stream()
@@ -134,6 +129,11 @@ public final class Resources {
                         each.requests.longest().stream().map(storm -> ofRetries(machine, storm))));
     }
 
+    /** Returns the dead threads of all processes that a machine has had. */
+    public static Stream<DeadThreads.Death> deadThreads(Machine machine) {
+        return machine.machines().activities.get(machine.id()).stream().flatMap(each -> each.threads.deaths());
+    }
+
     private static Usage ofRetries(Machine machine, Repetitions.Storm storm) {
         return new Usage(
                 Usage.Kind.RETRIES,
@@ -144,10 +144,10 @@ public final class Resources {
                         + " equal responses within one second",
                 storm.stack(),
                 null,
-                storm.isDoubtful());
+                false);
     }
 
-    /** Warns about the sockets that a program has not closed although it has seen their connections end. This needs no workload and takes no time. */
+    /** Reports the sockets that a program has not closed although it has seen their connections end. This needs no workload and takes no time. */
     public static void checkSockets(Machine machine) {
         List<String> peers = connectionsOf(machine)
                 .filter(each -> each.hasEnded() && each.unusedNanos() >= DEAD_SOCKET_TIME.toNanos())
@@ -160,7 +160,9 @@ public final class Resources {
                     + " of its sockets, although it saw their connections end at least " + DEAD_SOCKET_TIME.toSeconds()
                     + " s ago. The first was connected to " + peers.get(0) + "."
                     + (others.isEmpty() ? "" : " Others were connected to " + list(others) + ".");
-            machine.machines().alarms().report(Observation.certain(GenericCheck.LEAK, detail, evidenceOf(peers)));
+            machine.machines()
+                    .alarms()
+                    .raise(GenericCheck.LEAK, evidenceOf(peers).attachTo(new Alarm(detail)));
         }
     }
 

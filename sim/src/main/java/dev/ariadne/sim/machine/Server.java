@@ -1,5 +1,8 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.observe.CompletedSetup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -95,10 +98,11 @@ final class Server {
      *
      * @param isAwaited whether the test is waiting for servers to become ready, in which case no fault is active
      * @param hasFaults whether faults may be active
+     * @param isUndisturbed whether the run has had no fault at all
      * @return the reason to fail the run, or null
      */
     @Nullable
-    String exited(MachineProcess process, boolean isAwaited, boolean hasFaults) {
+    String exited(MachineProcess process, boolean isAwaited, boolean hasFaults, boolean isUndisturbed) {
         int status = process.exitStatus().orElse(1);
         String exit = "exited with status " + status;
         if (process.wasAskedToStop()) {
@@ -117,8 +121,16 @@ final class Server {
         } else if (isAwaited && ++failedStarts >= STARTS_MAX) {
             return machine.name() + " cannot restart: it " + exit + ", " + STARTS_MAX + " times in a row.";
         }
-        machine.machines()
-                .warn(machine.name() + " " + exit + " and was restarted. Call mustStayUp() to fail the run instead.");
+        String restart = machine.name() + " " + exit + " and was restarted.";
+        Alarms alarms = machine.machines().alarms();
+        alarms.remarks.note(restart);
+        // Without a workload, a server may be a stub that serves one client and then returns.
+        if (isUndisturbed
+                && failedStart == null
+                && (status != 0 || (machine.machines().hasWorkload && !conditions.isEmpty()))) {
+            String detail = machine.name() + " " + exit + ", although no fault had happened.";
+            alarms.raise(GenericCheck.FAILURE_WITHOUT_FAULT, new Alarm(detail).formerlyWarning(restart + " "));
+        }
         long delay = RESTART_NANOS;
         if (backsOff && ++exits >= STARTS_MAX) {
             delay <<= Math.min(exits - STARTS_MAX, DOUBLINGS_MAX);
@@ -137,6 +149,7 @@ final class Server {
 
     /** Returns whether the server's first process exited before it was ready. Readiness is polled only while the test waits for it. */
     private boolean endedFirstStart(MachineProcess process) {
+
         // Tests also use a server without readiness conditions to run a program to its end.
         boolean hasFinished = conditions.isEmpty() && process.exitStatus().orElse(1) == 0;
         return machine.incarnation() == firstIncarnation

@@ -2,7 +2,6 @@ package dev.ariadne.sim.machine;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.process.MachineHooks;
 import dev.ariadne.sim.socket.Routing;
@@ -52,11 +51,6 @@ public final class Services {
     /** Returns the number of processes that a machine has started. */
     public static int incarnation(Machine machine) {
         return machine.incarnation();
-    }
-
-    /** Adds an error or a gap to the summary of the test. */
-    public static void tolerate(Machine machine, Tolerated entry) {
-        machine.machines().tolerate(entry);
     }
 
     /** Declares that a server is not ready while it recovers its data. The function must not affect the run. */
@@ -193,14 +187,15 @@ public final class Services {
      * @param hasFaults whether faults may be active
      * @return the reason to fail the run, or null
      */
-    public static @Nullable String exited(Machine machine, boolean isAwaited, boolean hasFaults) {
+    public static @Nullable String exited(
+            Machine machine, boolean isAwaited, boolean hasFaults, boolean isUndisturbed) {
         if (machine.restart().isPending()) {
             machine.restart().exited();
             return null;
         }
         Server server = machine.server();
         MachineProcess process = machine.lastProcess();
-        return server == null || process == null ? null : server.exited(process, isAwaited, hasFaults);
+        return server == null || process == null ? null : server.exited(process, isAwaited, hasFaults, isUndisturbed);
     }
 
     /** Returns the reason to fail the run if a server's first start failed while the test was not waiting for it, or else null. */
@@ -284,5 +279,10 @@ public final class Services {
             text.append("\n  ").append(line, 0, Math.min(line.length(), LOG_LINE_CHARS_MAX));
         }
         return text.toString();
+    }
+
+    /** Records that the run of a machine has a workload. */
+    public static void addWorkload(Machine machine) {
+        machine.machines().hasWorkload = true;
     }
 }

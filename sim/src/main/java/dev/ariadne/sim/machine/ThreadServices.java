@@ -1,6 +1,6 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.file.IoCall;
 import dev.ariadne.sim.file.ProcessServices;
 import dev.ariadne.sim.hook.Guest;
@@ -37,7 +37,7 @@ final class ThreadServices implements ProcessServices {
         }
     }
 
-    /** Warns if the path exists on the real computer, because the test then probably expects the program to see it. */
+    /** Records a gap if the path exists on the real computer, because the test then probably expects the program to see it. */
     @Override
     public void notFound(Path path, boolean isDirectory) {
         Guest.beginOutside();
@@ -45,7 +45,9 @@ final class ThreadServices implements ProcessServices {
             if (!OF_SYSTEM.matcher(path.toString()).matches()
                     && (isDirectory ? Files.isDirectory(path) : Files.isRegularFile(path))) {
                 machine.machines()
-                        .warn(
+                        .alarms()
+                        .remarks
+                        .limit(
                                 machine.name() + ": " + path + " exists on this computer, but not on the machine."
                                         + " Share it or its directory with JavaProgram.withFiles, or create it with Machine.write.");
             }
@@ -61,9 +63,11 @@ final class ThreadServices implements ProcessServices {
         MachineProcess process = machine.machines().lastProcess(host.id());
         if (process != null && process.isUnderTest()) {
             machine.machines()
-                    .tolerate(
-                            new Tolerated(
-                                    Tolerated.Kind.MAPPED_FILE,
+                    .alarms()
+                    .remarks
+                    .add(
+                            new Gap(
+                                    Gap.Kind.MAPPED_FILE,
                                     "mapped file",
                                     machine.name()
                                             + " maps a file for writing. Writes to a mapping are not steps, so the sweep tries no crash between them"));

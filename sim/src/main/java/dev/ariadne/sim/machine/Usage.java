@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param name identifies the resource in all runs and on all machines
  * @param target the peer and the route of repeated requests, or else an empty string
  * @param text states the amount for a report
- * @param isDoubtful whether a correct program can have any amount of this activity
+ * @param isProgrammingError whether the cause is a bug even if no fault has provoked it
  */
 @Internal
 public record Usage(
@@ -21,7 +21,7 @@ public record Usage(
         String text,
         List<StackTraceElement> stack,
         @Nullable Throwable cause,
-        boolean isDoubtful) {
+        boolean isProgrammingError) {
     /** The things that faults can leave behind. */
     public enum Kind {
         THREADS,

@@ -73,15 +73,6 @@ public final class FaultHistory {
         return Collections.unmodifiableList(begun);
     }
 
-    /** Returns whether a crash or a disk fault has hit a machine, or all machines, by the given time. */
-    public boolean mayHaveDamagedFiles(int machine, long time) {
-        return begun.stream()
-                .filter(each ->
-                        each.time <= time && FaultVariants.nodeOf(each.fault).orElse(machine) == machine)
-                .map(each -> FaultVariants.groupOf(each.fault))
-                .anyMatch(group -> group == FaultVariants.Group.CRASH || group == FaultVariants.Group.DISK);
-    }
-
     /** Returns by how much the faults that are aimed at a machine can have delayed it in an interval. Overlapping faults count once. */
     public long possibleDelay(int machine, long from, long to) {
         long delay = 0;

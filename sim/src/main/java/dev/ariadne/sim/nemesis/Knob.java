@@ -3,13 +3,11 @@ package dev.ariadne.sim.nemesis;
 import static dev.ariadne.sim.nemesis.Knob.Default.EVERY_SIXTEENTH_SEED;
 import static dev.ariadne.sim.nemesis.Knob.Default.FALSE;
 import static dev.ariadne.sim.nemesis.Knob.Default.NEW_RUNS;
-import static dev.ariadne.sim.nemesis.Knob.Default.NEW_VARIED_RUNS;
 import static dev.ariadne.sim.nemesis.Knob.Default.NONE;
 import static dev.ariadne.sim.nemesis.Knob.Default.ODD_SEEDS;
 import static dev.ariadne.sim.nemesis.Knob.Default.RANDOM;
 import static dev.ariadne.sim.nemesis.Knob.Default.STRICT;
 
-import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Variation;
@@ -45,10 +43,7 @@ public enum Knob {
     SERIES_IN_WINDOWS(
             "series-in-windows",
             "The faults run one after another, and the value lists the window of each fault. Only the plan of a run that hung has this knob."),
-    LIGHT_LOAD(
-            "light-load",
-            "Lowers the default load, as in the sweep of a costly test. If the plan has a known finding,"
-                    + " a thread also postpones an operation that keeps failing until the faults have ended."),
+    LIGHT_LOAD("light-load", "Lowers the default load, as in the sweep of a costly test."),
     EXTENDED_WINDOW(
             "extended-window",
             "The fault window with this number stays open until 15 s after its last fault, or a minute after a crash."),
@@ -74,11 +69,8 @@ public enum Knob {
     IDLE_INSPECTION(
             "workload.idle-inspection",
             EVERY_SIXTEENTH_SEED,
-            "The workload pauses after its recovery, so that leaks and stuck threads become visible."),
-    IDLE_AFTER_GROWTH(
-            "workload.idle-after-growth",
-            NEW_VARIED_RUNS,
-            "The workload also pauses if a process has far more resources than in the reference run."),
+            "The workload pauses after its recovery, so that leaks become visible."),
+
     LEARNING_BEFORE_RACES(
             "workload.learning-before-races",
             NEW_RUNS,
@@ -91,10 +83,6 @@ public enum Knob {
             ODD_SEEDS,
             "The final power loss of an HTTP script precedes its first final check."),
     REFERENCE("reference.*", "A measurement of the reference run."),
-    KNOWN_FINDING(
-            KnownFindings.KNOB + "*",
-            "A known failure that does not end the run. With the value `accepted`, it does not fail the run either."
-                    + " With `false`, a warning of a strict test takes precedence over another failure."),
 
     // Facts about the run that saved a plan
 
@@ -126,8 +114,7 @@ public enum Knob {
         // RunSpec.isOn evaluates these rules.
         ODD_SEEDS("", "`true` for odd seeds"),
         EVERY_SIXTEENTH_SEED("", "`true` for every sixteenth seed"),
-        NEW_RUNS("", "`true` unless the run follows a plan"),
-        NEW_VARIED_RUNS("", "`true` in a varied run that follows no plan");
+        NEW_RUNS("", "`true` unless the run follows a plan");
 
         /** The description of the default, in Markdown. */
         public final String description;

@@ -15,6 +15,7 @@ final class PlanMigration {
             "workload.client-view",
             "workload.decoded-data",
             "workload.file-switches",
+            "workload.idle-after-growth",
             "workload.merged-findings",
             "workload.plain-http",
             "workload.polled-fallback",
@@ -34,6 +35,9 @@ final class PlanMigration {
 
     /** A test may pass a retired name to {@code Sim.pick}, so the value must have the retired form too. */
     private static boolean isRetired(String name, String value) {
+        if (name.startsWith("known-finding.")) {
+            return value.matches("true|false|accepted");
+        }
         return name.equals("episodes")
                 ? value.matches("\\d+@[\\d@,]+")
                 : RETIRED_FLAGS.contains(name) && value.matches("true|false");

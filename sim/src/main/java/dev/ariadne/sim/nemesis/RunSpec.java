@@ -8,7 +8,6 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
-import dev.ariadne.sim.check.KnownFindings;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.schedule.Scheduling;
@@ -162,9 +161,7 @@ public record RunSpec(Plan given, Branch branch) {
 
     private static RunSpec replayingSweep(Plan plan, Script script) {
         return swept(plan.seed(), script)
-                .withKnobs(Maps.filterKeys(
-                        plan.knobs(),
-                        name -> Knob.KNOWN_FINDING.matches(name) || isOfCostlySweep(name) || isOfVariations(name)));
+                .withKnobs(Maps.filterKeys(plan.knobs(), name -> isOfCostlySweep(name) || isOfVariations(name)));
     }
 
     /** Returns a plan for this run. It is used when the run hangs and therefore cannot supply its own plan. */
@@ -199,7 +196,6 @@ public record RunSpec(Plan given, Branch branch) {
         SortedMap<String, String> knobs = new TreeMap<>(Maps.filterKeys(
                 given.knobs(),
                 name -> Knob.SAVED_LINES.matches(name)
-                        || Knob.KNOWN_FINDING.matches(name)
                         || Knob.BRIEF_LOAD.matches(name)
                         || (isOfCostlySweep(name) && load() != Load.LIGHT_IF_COSTLY)
                         || (isDense() && (Knob.DENSE_RUN.matches(name) || Knob.RANDOM_ROUNDS.matches(name)))));
@@ -256,11 +252,10 @@ public record RunSpec(Plan given, Branch branch) {
         return with(Knob.REQUEST_RACES, IF_CHECKED);
     }
 
-    /** Returns the plan of a new run with races that has the seed and the known findings of the given plan. */
+    /** Returns the plan of a new run with races that has the seed of the given plan. */
     public static Plan racesLike(Plan plan, boolean learnsItself) {
         return withRaces(plan.seed())
                 .with(Knob.LEARNING_BEFORE_RACES, Boolean.toString(learnsItself))
-                .withKnobs(Maps.filterKeys(plan.knobs(), Knob.KNOWN_FINDING::matches))
                 .asPlan();
     }
 
@@ -301,10 +296,7 @@ public record RunSpec(Plan given, Branch branch) {
 
     /** Returns whether the seed alone replays the run. */
     public boolean isOrdinary() {
-        return branch instanceof Branch.Fresh
-                && !searchesDataRaces()
-                && !isVaried()
-                && given.knobs().keySet().stream().noneMatch(Knob.KNOWN_FINDING::matches);
+        return branch instanceof Branch.Fresh && !searchesDataRaces() && !isVaried();
     }
 
     /** Returns whether the run has random faults, and does not come from a saved plan. */
@@ -312,9 +304,9 @@ public record RunSpec(Plan given, Branch branch) {
         return branch instanceof Branch.Fresh && !given.has(Knob.GENERATE_FAULTS_FROM);
     }
 
-    /** Returns whether a program that works on its users' computers can fail this run. The verdict therefore treats such a failure as uncertain. */
+    /** Returns whether this run is dense or varied. */
     public boolean isHarsh() {
-        return isDense() || isVaried() || Boolean.parseBoolean(given.knob(Knob.IDLE_AFTER_GROWTH));
+        return isDense() || isVaried();
     }
 
     /** Returns the names of the parts of the search that have chosen this run. */
@@ -447,10 +439,6 @@ public record RunSpec(Plan given, Branch branch) {
         return Knob.LIGHT_LOAD.matches(name) || Knob.EXTENDED_WINDOW.matches(name);
     }
 
-    public KnownFindings known() {
-        return new KnownFindings(given.knobs());
-    }
-
     // The settings of a run
 
     /** Returns whether the seed chooses the settings of the run, instead of a plan. */
@@ -473,7 +461,7 @@ public record RunSpec(Plan given, Branch branch) {
             case ODD_SEEDS -> seed() % 2 != 0;
             case EVERY_SIXTEENTH_SEED -> Math.floorMod(seed(), 16) == 5;
             case NEW_RUNS -> picksSettings();
-            case NEW_VARIED_RUNS -> picksSettings() && isVaried();
+
             default -> Boolean.parseBoolean(knob.byDefault.value);
         };
         return isOn(knob.label, byDefault);

@@ -4,8 +4,6 @@ import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
-import dev.ariadne.sim.check.Observation.Certainty;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +22,7 @@ public final class RaceCheck {
     private static final Pattern TEST_OUTPUT = Pattern.compile(".*(/test-classes|/test|/testFixtures|-tests\\.jar!)");
 
     private final Alarms alarms;
-    private final Runnable saveKnob;
+
     private final List<Race> found = new ArrayList<>();
     private final Map<String, Listed> listed = new TreeMap<>();
     private BooleanSupplier isSampled;
@@ -44,10 +42,8 @@ public final class RaceCheck {
         }
     }
 
-    /** @param saveKnob gives the detector to the replays of this run */
-    public RaceCheck(Alarms alarms, boolean isRequested, Runnable saveKnob) {
+    public RaceCheck(Alarms alarms, boolean isRequested) {
         this.alarms = alarms;
-        this.saveKnob = saveKnob;
         isSampled = () -> isRequested;
     }
 
@@ -61,8 +57,8 @@ public final class RaceCheck {
     /** Returns the clock of a new thread, or null if the run has no detector. The first thread decides, because the detector must see all threads. */
     public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
         if (!hasThreads
-                && !alarms.isAccepted(GenericCheck.DATA_RACE)
-                && (alarms.isRequested(GenericCheck.DATA_RACE) || isSampled.getAsBoolean())) {
+                && alarms.settings.isAllowed(GenericCheck.DATA_RACE)
+                && (alarms.settings.isRequested(GenericCheck.DATA_RACE) || isSampled.getAsBoolean())) {
             detector = new Detector(found::add);
         }
         hasThreads = true;
@@ -76,43 +72,37 @@ public final class RaceCheck {
         }
     }
 
-    /**
-     * Stops the detector, and reports its races. A run that has another failure lists none, and its plan gets no knob, because the experiments that
-     * explain that failure need passing runs. It still raises the alarms, because the team may have accepted that failure.
-     */
-    public void endRun(boolean hasFailed) {
+    /** Stops the detector, and reports its races. */
+    public void endRun() {
         if (detector == null) {
             return;
         }
         hasStoppedEarly = detector.isExhausted();
         detector.close();
-        boolean isRequested = alarms.isRequested(GenericCheck.DATA_RACE);
+        boolean isRequested = alarms.settings.isRequested(GenericCheck.DATA_RACE);
         for (Race race : found) {
-            if (!alarms.ignores(GenericCheck.DATA_RACE, race.summary())
+            if (alarms.settings
+                            .textIgnoring(GenericCheck.DATA_RACE.title, race.summary())
+                            .isEmpty()
                     && (isRequested || !race.sides().allMatch(this::isInTestClass))) {
                 boolean isHarmful = race.breaksJdkObject() && race.sides().noneMatch(this::isInTestCode);
                 listed.merge(race.subject(), new Listed(race, isHarmful), Listed::orBetter);
             }
         }
         found.clear();
-        boolean hasOtherFailure = hasFailed;
+
         for (Listed each : listed.values()) {
             // The alarm has no line, so that all races on one field are one finding.
             String detail = each.race.summary() + "\n" + each.race.acceptance();
             Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject());
-            if (!each.isHarmful) {
-                // A question needs an ID of its own, or accepting it would hide a harmful race on the same field.
-                Evidence.of(Evidence.Kind.COLUMN, each.race.subject()).attachTo(alarm);
+            if (each.isHarmful) {
+                alarms.raise(GenericCheck.DATA_RACE, alarm);
+            } else if (alarms.settings.includesOptionalCases(GenericCheck.DATA_RACE)) {
+                // This race needs an ID of its own, or accepting it would hide a harmful race on the same field.
+                alarms.raise(
+                        GenericCheck.DATA_RACE,
+                        Evidence.of(Evidence.Kind.COLUMN, each.race.subject()).attachTo(alarm));
             }
-            Certainty certainty = each.isHarmful ? Certainty.INDEPENDENT : Certainty.QUESTION;
-            alarms.report(new Observation.OfCheck(GenericCheck.DATA_RACE, alarm, certainty));
-            hasOtherFailure &= alarms.verdict().violation() != null
-                    && !alarm.equals(alarms.verdict().where());
-        }
-        if (hasOtherFailure) {
-            listed.clear();
-        } else if (!listed.isEmpty()) {
-            saveKnob.run();
         }
     }
 

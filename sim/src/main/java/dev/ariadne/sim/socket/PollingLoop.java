@@ -27,7 +27,7 @@ final class PollingLoop {
 
     private static final long CALL_NANOS = 2_000;
 
-    /** A loop that has lasted this long is worth a warning. */
+    /** A loop that has lasted this long is a busy loop. */
     private static final long LONG_NANOS = 2_000_000_000;
 
     private int callsAtThisInstant;

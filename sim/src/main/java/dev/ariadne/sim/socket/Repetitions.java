@@ -1,11 +1,8 @@
 package dev.ariadne.sim.socket;
 
 import dev.ariadne.sim.thread.Stacks;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,29 +47,15 @@ public final class Repetitions {
      *
      * @param target the peer, and the method and the path of an HTTP request
      * @param stack the stack of the request that has first reached {@link #STORM}
-     * @param isDoubtful whether no response reports an outage, and no single task has sent {@link #STORM} of the requests. A correct chain of tasks
-     *     can then be working through a backlog.
      */
-    public record Storm(String target, int attempts, List<StackTraceElement> stack, boolean isDoubtful) {}
+    public record Storm(String target, int attempts, List<StackTraceElement> stack) {}
 
     private static final class Kind {
         private final Exchange example;
         private final List<Series> series = new ArrayList<>();
-        private final Deque<Exchange> recent = new ArrayDeque<>();
-        private final Map<Long, Integer> attemptsByTask = new HashMap<>();
 
         Kind(Exchange example) {
             this.example = example;
-        }
-
-        /** Counts an exchange, and returns how many of this kind its task has begun within the last second. */
-        int countForTask(Exchange exchange) {
-            while (!recent.isEmpty()
-                    && exchange.start.nanos() - recent.element().start.nanos() >= INTERVAL_NANOS) {
-                attemptsByTask.computeIfPresent(recent.remove().task, (task, count) -> count == 1 ? null : count - 1);
-            }
-            recent.add(exchange);
-            return attemptsByTask.merge(exchange.task, 1, Integer::sum);
         }
     }
 
@@ -112,7 +95,7 @@ public final class Repetitions {
 
     void add(Exchange exchange, Supplier<String> peer) {
         Kind kind = kindOf(exchange);
-        boolean isDoubtful = kind.countForTask(exchange) < STORM && !exchange.reportsOutage();
+
         List<Series> open = kind.series;
         open.removeIf(series -> exchange.start.nanos() - series.start.nanos() >= INTERVAL_NANOS);
         Series series = open.stream()
@@ -128,8 +111,9 @@ public final class Repetitions {
         }
         if (series.attempts > ATTEMPTS_PER_REASON * series.reasons()) {
             peak = Math.max(peak, series.attempts);
-            if (series.attempts >= STORM) {
-                recordStorm((peer.get() + " " + exchange.route()).strip(), series.attempts, isDoubtful);
+            // A correct program that works through a backlog gets equal responses too, but they are not errors.
+            if (series.attempts >= STORM && exchange.reportsOutage()) {
+                recordStorm((peer.get() + " " + exchange.route()).strip(), series.attempts);
             }
         }
     }
@@ -151,19 +135,17 @@ public final class Repetitions {
         return kind;
     }
 
-    private void recordStorm(String target, int attempts, boolean isDoubtful) {
+    private void recordStorm(String target, int attempts) {
         Storm known = storms.get(target);
         if (known != null) {
-            storms.put(
-                    target,
-                    new Storm(target, Math.max(attempts, known.attempts), known.stack, isDoubtful && known.isDoubtful));
+            storms.put(target, new Storm(target, Math.max(attempts, known.attempts), known.stack));
         } else if (storms.size() < STORMS_MAX) {
-            storms.put(target, new Storm(target, attempts, List.of(Stacks.ofCurrentThread()), isDoubtful));
+            storms.put(target, new Storm(target, attempts, List.of(Stacks.ofCurrentThread())));
         }
     }
 
     /** Returns the storms of the process. Without a storm, the result has only the length of the longest series. */
     public List<Storm> longest() {
-        return storms.isEmpty() ? List.of(new Storm("", peak, List.of(), false)) : List.copyOf(storms.values());
+        return storms.isEmpty() ? List.of(new Storm("", peak, List.of())) : List.copyOf(storms.values());
     }
 }

@@ -61,7 +61,7 @@ public final class Page {
     private String history = "";
     private String inevitability = "";
     private List<Section> evidence = List.of();
-    private List<String> warnings = List.of();
+    private List<String> notes = List.of();
     private Optional<Cause> cause = Optional.empty();
 
     private record Comparison(String name, String nameOfOther, Chronicle other) {}
@@ -117,9 +117,9 @@ public final class Page {
         history = html;
     }
 
-    /** Shows the run's warnings below the title. */
-    public void withWarnings(List<String> all) {
-        warnings = Warnings.ofRun(all);
+    /** Shows the run's first notes below the title. */
+    public void withNotes(List<String> all) {
+        notes = all.stream().limit(5).toList();
     }
 
     /** Shows the sections and the cause of the report. Their activities become the key events. */
@@ -164,7 +164,7 @@ public final class Page {
         }
         evidence.forEach(section -> out.append(section(section)));
         cause.ifPresent(confirmed -> out.append(cause(confirmed)));
-        warnings.forEach(warning -> out.append(paragraph("warning", warning)));
+        notes.forEach(note -> out.append(paragraph("remark", note)));
         out.append("</div><section id=\"excerpts\" aria-label=\"Source\" hidden></section></div>\n");
         if (!replay.isEmpty()) {
             out.append("<div id=\"replay\" class=\"command\"><b>Replay</b><code>" + escape(replay) + "</code></div>\n");

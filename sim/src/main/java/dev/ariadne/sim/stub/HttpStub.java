@@ -125,7 +125,7 @@ public final class HttpStub {
     }
 
     /**
-     * Declares a response. The first matching declaration applies. A request without one gets the status 404, and the run gets a warning.
+     * Declares a response. The first matching declaration applies. A request without one gets the status 404, and is listed as not checked.
      *
      * @param path a path without a query, in which {@code *} matches any characters
      * @param body JSON or plain text, in which {@code {uuid}} stands for a UUID that is new in each response
@@ -301,7 +301,7 @@ public final class HttpStub {
         }
         if (warnedMethods.add(method)) {
             Simulator.of(sim)
-                    .warn("The stub " + machine.name() + " returned 404 for " + method + " " + path
+                    .notChecked("The stub " + machine.name() + " returned 404 for " + method + " " + path
                             + ". Declare a response with respond().");
         }
         return Response.of(404, "");

@@ -199,9 +199,9 @@ abstract class ProcessGuest extends Guest {
     }
 
     @Override
-    public void warn(String warning) {
+    public void notChecked(String text) {
         if (!isKilled()) {
-            simulate(() -> threads.owner.warn(warning));
+            simulate(() -> threads.owner.notChecked(text));
         }
     }
 

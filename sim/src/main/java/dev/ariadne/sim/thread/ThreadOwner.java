@@ -63,8 +63,8 @@ public interface ThreadOwner {
         refuse(call);
     }
 
-    /** See {@link Guest#warn}. */
-    default void warn(String warning) {}
+    /** See {@link Guest#notChecked}. */
+    default void notChecked(String text) {}
 
     /** See {@link SimThread#reportDenial}. */
     default void denied(Denial denial, String program) {}

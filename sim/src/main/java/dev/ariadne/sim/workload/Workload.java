@@ -119,7 +119,7 @@ public final class Workload {
 
     /**
      * Fails the run if an operation neither returns nor throws within the given time, even during an outage. Pass the sum of the timeouts that the
-     * operation has configured. The check tolerates a further tenth of that time, but at least one second. A fault of the workload's own machine,
+     * operation has configured. The check tolerates a further 250 ms. A fault of the workload's own machine,
      * such as a pause, extends the limit by the time for which it overlaps the operation.
      */
     public Workload within(Duration limit) {

@@ -162,8 +162,8 @@ class SimTestTest {
     @Test
     void unreached_checks_are_listed_and_fail_with_reachAll() throws IOException {
         assertThat(run(Samples.class, "never_gets_there")).containsExactly("SUCCESSFUL 40 seeds: ");
-        assertThat(read("never_gets_there/report.txt")).contains("Never reached: the moon");
-        assertThat(onlyResult("must_get_there")).contains("did not reach everything", "Never reached: the moon");
+        assertThat(read("never_gets_there/report.txt")).contains("No run reached: the moon");
+        assertThat(onlyResult("must_get_there")).contains("did not reach everything", "No run reached: the moon");
         assertThat(run(Samples.class, "must_get_there", "seeds=2")).containsExactly("SUCCESSFUL 2 seeds: ");
     }
 

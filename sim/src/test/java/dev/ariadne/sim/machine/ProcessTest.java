@@ -24,10 +24,8 @@ class ProcessTest {
     }
 
     @Test
-    void an_uncaught_exception_that_wraps_a_retrieved_assertion_error_is_a_warning() {
-        ProgramRun run = run("wrapped");
-        assertThat(run.failure()).isEmpty();
-        assertThat(run.warnings()).singleElement().asString().contains("AssertionError: invariant");
+    void an_uncaught_exception_that_wraps_a_retrieved_assertion_error_fails_the_run() {
+        assertThat(run("wrapped").failure()).contains("AssertionError: invariant");
     }
 
     @Test

@@ -21,7 +21,6 @@ public final class SourceLine {
     private final StackTraceElement frame;
     private final SourceLine first;
     private volatile boolean isHandler;
-    private volatile boolean catchesEverything;
 
     private SourceLine(int index, StackTraceElement frame, @Nullable SourceLine first) {
         this.index = index;
@@ -80,15 +79,6 @@ public final class SourceLine {
 
     public void markAsHandler() {
         isHandler = true;
-    }
-
-    public void markAsCatchingEverything() {
-        catchesEverything = true;
-    }
-
-    /** Returns whether this line begins a catch clause for a general type such as {@code Exception}, which shows no intent to handle a particular error. */
-    public boolean catchesEverything() {
-        return catchesEverything;
     }
 
     public int index() {

@@ -46,7 +46,8 @@ public final class AntithesisHooks {
         } else if (!guest.isKilled() && guest.statics().get(LISTENER) instanceof Listener listener) {
             // The threads of a crashed process still run their finally blocks, which a real crash would skip.
             if (!dispatch(method, arguments, listener)) {
-                guest.warn("the method " + method + " of the Antithesis SDK is not supported, so it has no effect");
+                guest.notChecked(
+                        "the method " + method + " of the Antithesis SDK is not supported, so it has no effect");
             }
         }
     }

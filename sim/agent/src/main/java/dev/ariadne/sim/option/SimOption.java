@@ -161,7 +161,7 @@ public enum SimOption {
             FLAG,
             Scope.ANNOTATED,
             "true false",
-            "Turns every warning of a run into a [failure](workloads.md#strict-tests). It replaces the annotation's setting."),
+            "Turns all [optional checks](checks.md#optional-checks) on. It replaces the annotation's setting."),
     KEEP_GOING(
             "sim.keepGoing",
             FLAG,
@@ -349,7 +349,7 @@ public enum SimOption {
         REPLAY("Replays", "`@SimTest` and `-Dsim.all`"),
         DEBUGGING("Debugging", "replays of all simulated tests"),
         SCHEDULE("Threads and limits", "all simulated tests"),
-        ANNOTATED("Warnings", "`@SimTest` and `@OnMachine`"),
+        ANNOTATED("Checks", "`@SimTest` and `@OnMachine`"),
         SIM_TEST("Searches with faults", "`@SimTest`"),
         EXISTING_TESTS("Existing tests", "`-Dsim.all`"),
         JVM("Machines and native servers", "all simulations in the JVM"),

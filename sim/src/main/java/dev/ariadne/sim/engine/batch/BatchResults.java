@@ -1,7 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.check.Severity;
-import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.finding.Qualifier;
@@ -16,15 +15,13 @@ import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.engine.search.FailureRate;
 import dev.ariadne.sim.engine.search.SweepCoverage;
 import dev.ariadne.sim.engine.search.source.SweepRuns;
-import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +46,7 @@ public final class BatchResults {
     final Findings findings;
     final BatchTally tally = new BatchTally();
     final Coverage coverage = new Coverage();
-    final ToleratedList tolerated;
+    final NotChecked notChecked;
     final RaceList races;
     final EffectsReport effects = new EffectsReport();
 
@@ -87,6 +84,9 @@ public final class BatchResults {
     /** The parts of the search that the time limit has prevented. */
     final List<String> omissions = new ArrayList<>();
 
+    /** The failures of an earlier job that this job has not repeated. */
+    List<Plan> unrepeated = List.of();
+
     /** Further lines for the summary. */
     final List<String> remarks = new ArrayList<>();
 
@@ -113,7 +113,7 @@ public final class BatchResults {
         this.runner = runner;
         this.selection = selection;
         this.findings = findings;
-        tolerated = new ToleratedList(runner);
+        notChecked = new NotChecked(runner);
         races = new RaceList(runner);
     }
 
@@ -123,12 +123,12 @@ public final class BatchResults {
      * @param isAdditional whether the run comes in addition to the seeds, so that it counts in the totals only if it fails the test
      */
     Optional<Finding> add(RunSpec spec, RunResult run, boolean isAdditional) {
-        Optional<Finding> failure = findings.add(spec, run);
+        Optional<Finding> failure = findings.decide(spec, run);
         Sim sim = run instanceof Ended ended ? ended.sim() : null;
         coverage.addSchedule(spec, run);
         races.add(run);
         if (sim != null && !(run instanceof Skipped)) {
-            tolerated.add(RunId.of(run), sim);
+            notChecked.add(sim);
             Simulator.of(sim)
                     .effects()
                     .forEach(summary -> effects.add(summary, () -> RunId.of(run).argument(runner)));
@@ -161,10 +161,40 @@ public final class BatchResults {
         return failure;
     }
 
+    /**
+     * Adds the findings and the gaps that only all runs together show.
+     *
+     * @param isWhole whether the batch has had all runs of its test
+     */
+    void complete(boolean isWhole) {
+        RunResult anyRun = first;
+        if (anyRun != null && failures().isEmpty() && runner.isUsersTest() && !mayFailEveryOperation()) {
+            coverage.failures(anyRun.seed(), isWhole, count(statistics.runs()))
+                    .forEach(failure -> findings.decideForBatch(failure, anyRun));
+        }
+        omissions.forEach(omission -> notChecked.addOmission("The search omitted " + omission));
+        if (skippedRuns > 0) {
+            notChecked.addOmission("An assumption skipped " + count(skippedRuns) + ": "
+                    + skipped.firstEntry().getValue().getMessage());
+        }
+        if (!coverage.missingFaults().isEmpty()) {
+            notChecked.add(new Gap(
+                    Gap.Kind.OMITTED_FAULTS,
+                    "These faults never happened: " + String.join(", ", coverage.missingFaults())));
+        }
+        BatchReport report = tally.report();
+        // The faults come last, under their names in plans. The entry above has the names that the test uses.
+        int faults = coverage.hasRequestedKinds() ? report.faults().never().size() : 0;
+        List<String> never = report.never().subList(0, report.never().size() - faults);
+        if (!never.isEmpty()) {
+            notChecked.addOmission("No run reached: " + String.join(", ", never));
+        }
+    }
+
     /** Returns the findings that have failed a run and therefore get a report, the most serious first. */
     public List<Finding> failures() {
-        return findings.of(Severity.FAILURE).stream()
-                .filter(finding -> !finding.lacksOwnRun())
+        return findings.all().stream()
+                .filter(finding -> !finding.isAccepted && !finding.lacksOwnRun())
                 .toList();
     }
 
@@ -172,36 +202,8 @@ public final class BatchResults {
         return statistics;
     }
 
-    Optional<String> skipReason() {
-        return skipped.values().stream().findFirst().map(assumption -> String.valueOf(assumption.getMessage()));
-    }
-
     int skippedRuns() {
         return skippedRuns;
-    }
-
-    /** Returns the whole text of each warning, with the command that turns it into a report. */
-    List<String> warnings() {
-        return findings.of(Severity.WARNING).stream().map(this::describeWarning).toList();
-    }
-
-    /** Returns the whole text of each question, with the command that replays its run. */
-    List<String> questions() {
-        return findings.of(Severity.QUESTION).stream()
-                .map(finding -> "question (" + finding.run.name() + "): "
-                        + finding.first.warning().orElseThrow().replace("\n", "\n    ")
-                        + "\n    Replay: " + finding.run.command(runner).text())
-                .toList();
-    }
-
-    private String describeWarning(Finding finding) {
-        Optional<String> ofRun = finding.first.warning();
-        String text = Warnings.ofRuns(finding.run.name(), finding.runs(), ofRun.orElseGet(finding.first::summary));
-        if (!runner.isUsersTest()) {
-            return text;
-        }
-        ReplayLine command = finding.run.command(runner);
-        return text + "\n    Replay: " + (ofRun.isPresent() ? command.with(SimOption.STRICT, "true") : command).text();
     }
 
     public double seconds() {
@@ -252,8 +254,7 @@ public final class BatchResults {
 
     /** Returns the accepted findings that could explain why no operation has completed. */
     private Stream<Finding> acceptedInEveryRun() {
-        return findings.of(Severity.ACCEPTED).stream()
-                .filter(finding -> finding.first.warning().isEmpty() && finding.runs() >= seedsRun - skippedRuns);
+        return findings.accepted().stream().filter(finding -> finding.runs() >= seedsRun - skippedRuns);
     }
 
     private boolean mayFailEveryOperation() {
@@ -261,25 +262,17 @@ public final class BatchResults {
                 .anyMatch(finding -> findings.acceptance.has(finding.first, Qualifier.FAILS_EVERY_OPERATION));
     }
 
-    private static String adviseQualifier(Optional<Finding> cause, Qualifier qualifier) {
-        return cause.map(finding -> " To let the test pass nevertheless, write " + qualifier + " after the ID "
-                        + finding.id + " in " + AcceptedFile.NAME + ".")
-                .orElse("");
-    }
-
     /** Returns why a batch without failures does not pass, or null if it passes. */
     @Nullable
     String gap(boolean mustReachAll) {
         BatchReport report = tally.report();
         String inSeeds = " in " + count(statistics.runs());
-        List<String> unsaved = findings.describeUnsaved();
-        Optional<Finding> commonestEnd =
-                findings.of(Severity.ACCEPTED).stream().max(Comparator.comparingInt(Finding::endedRuns));
-        if (!unsaved.isEmpty()) {
-            return String.join("\n", unsaved);
-        } else if (completeRuns == 0 && commonestEnd.isPresent()) {
-            return "Every seed ended at an accepted finding, so nothing after it was tested. Fix that bug, or run more seeds."
-                    + adviseQualifier(commonestEnd, Qualifier.ENDS_EVERY_RUN);
+        Optional<String> objection = findings.objection(completeRuns > 0);
+        if (objection.isPresent()) {
+            return objection.get();
+        } else if (!unrepeated.isEmpty()) {
+            return "The search ended before it had repeated the failure of seed "
+                    + unrepeated.get(0).seed() + " from an earlier job. Raise -Dsim.time or -Dsim.cpu.";
         } else if (coverage.lacksFaults()) {
             return "None of the requested faults happened" + inSeeds
                     + ". Keep the clients busy for longer, run more seeds, or request other faults.";
@@ -290,9 +283,10 @@ public final class BatchResults {
         } else if (coverage.lacksCompletedOperations() && !mayFailEveryOperation()) {
             return "Every client operation failed" + inSeeds + ". Replay a seed with -Dsim.seed="
                     + selection.seeds().get(0) + ", and read the exceptions in the client's log."
-                    + adviseQualifier(
-                            acceptedInEveryRun().min(Comparator.comparingInt(Finding::endedRuns)),
-                            Qualifier.FAILS_EVERY_OPERATION);
+                    + acceptedInEveryRun()
+                            .min(Comparator.comparingInt(Finding::endedRuns))
+                            .map(Qualifier.FAILS_EVERY_OPERATION::advice)
+                            .orElse("");
         } else if (report.isVacuous()) {
             return "The test exercised nothing" + inSeeds + ": it "
                     + (report.events() == 0 ? "never let simulated time pass." : "reached none of its checks.");
@@ -303,7 +297,10 @@ public final class BatchResults {
                                     + String.join(", ", report.faults().never()) + "."
                             : "");
         }
-        return null;
+        return findings.failing().stream()
+                .findFirst()
+                .map(finding -> finding.first.failure().violation().detail())
+                .orElse(null);
     }
 
     /**

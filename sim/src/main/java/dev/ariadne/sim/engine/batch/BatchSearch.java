@@ -1,8 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.base.Ascii;
-import dev.ariadne.sim.check.Severity;
-import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.finding.Occurrence;
@@ -10,8 +8,6 @@ import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
-import dev.ariadne.sim.engine.run.RunResult.Hung;
-import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.engine.run.Search;
@@ -22,6 +18,7 @@ import dev.ariadne.sim.engine.search.source.SavedFindings;
 import dev.ariadne.sim.engine.search.source.Scheduler;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
@@ -81,20 +78,18 @@ final class BatchSearch {
         effectsFiles = new EffectsFiles(runner, options);
         reports = batch.reports;
         this.onFailure = onFailure;
-        Findings findings = new Findings(batch.acceptance, runner.rules().policy());
+        Findings findings = new Findings(batch.acceptance);
         results = new BatchResults(runner, selection, findings);
         stop = new StopRule(options);
         progress = runner.progress(selection.seeds().size());
         progress.endsAfter(time::left);
         progressFile = batch.progressFile;
         resumed = new SweepProgress(batch.savedProgress);
-        sources = new Sources(batch, resumed, findings);
+        sources = new Sources(batch, resumed);
         version = progressFile != null && sources.sweepObstacle == null
                 ? new ProgramVersion(resumed, runner, options)
                 : null;
-        search = new Search(runner, sources.runs, runner.hang, this::ended)
-                .revising(batch.acceptance::revise)
-                .followingUp(reports::followUpOf);
+        search = new Search(runner, sources.runs, runner.hang, this::ended).followingUp(reports::followUpOf);
     }
 
     BatchResults run() {
@@ -107,7 +102,6 @@ final class BatchSearch {
             repeatFirstRun();
             search.startingWhile(() -> (!time.isUp() || (lacksFaults && sources.sweep.lacksTrials())) && !isStopped)
                     .run(options.threads(), sources::newTrace);
-            isolateFurtherFailures();
         }
         progress.clear();
         results.seconds = progress.seconds();
@@ -115,6 +109,10 @@ final class BatchSearch {
             results.strategy = sources.finish();
             recordOmissions();
             recordCoverage();
+            results.unrepeated = sources.saved.unrepeated();
+            results.complete(
+                    /* isWhole= */ results.omissions.isEmpty()
+                            && options.shard().equals(Shard.ALL));
         }
         return results;
     }
@@ -132,7 +130,7 @@ final class BatchSearch {
             List<RunResult> inconclusive = new ArrayList<>();
             warmUp(mayRace ? first.racingIfChecked() : first, run -> {
                 if (!run.hasRacedRequests()) {
-                    deliver(first, run);
+                    deliver(run);
                 } else if (!addFirstRaces(first.racing(), run)) {
                     inconclusive.add(run);
                 }
@@ -140,7 +138,7 @@ final class BatchSearch {
             inconclusive.forEach(run -> decide(first, run));
         }
         if (results.warmUp == null && !isStopped && !(hasResult && time.isUp())) {
-            warmUp(first, run -> deliver(first, run));
+            warmUp(first, run -> deliver(run));
         }
     }
 
@@ -155,16 +153,9 @@ final class BatchSearch {
     }
 
     /** If the warm-up hangs, the search repeats it, because loading the classes may have taken the time. */
-    private void deliver(RunSpec first, RunResult run) {
-        boolean needsRevision = results.findings
-                .acceptance
-                .revise(first, run)
-                .filter(revised -> !time.isUp() || !Search.mayOmit(revised, first, run))
-                .isPresent();
-        if (run instanceof Hung) {
-            results.warmUp = run;
-        } else if (!needsRevision) {
-            results.warmUp = run;
+    private void deliver(RunResult run) {
+        results.warmUp = run;
+        if (run instanceof Ended) {
             Runnable followUp = reports.followUpOf(run);
             if (search.deliver(run) && followUp != null) {
                 followUp.run();
@@ -185,21 +176,18 @@ final class BatchSearch {
     private void decide(RunSpec first, RunResult inconclusive) {
         raceAfterLearningRun(first);
         if (!inconclusive.hasPassed() && results.statistics().failures() == 0) {
-            results.remarks.add("warning: The first run does not count, because its learning may have used up a stock,"
-                    + " and the same races pass without that learning. It failed with: "
-                    + Ascii.truncate(inconclusive.headline(), NOTICE_WIDTH, "...") + " To replay it: "
-                    + runner.command(inconclusive, null));
+            results.notChecked.addOmission(
+                    "The first run does not count, because its learning may have used up a stock,"
+                            + " and the same races pass without that learning. It failed with: "
+                            + Ascii.truncate(inconclusive.headline(), NOTICE_WIDTH, "...") + " To replay it: "
+                            + runner.command(inconclusive, null));
         }
     }
 
     /** Returns false if the run is inconclusive, and therefore does not count. */
     private boolean addFirstRaces(RunSpec spec, RunResult run) {
-        Acceptance acceptance = results.findings.acceptance;
-        RunResult complete = acceptance
-                .revise(spec, run)
-                .map(revised -> acceptance.run(runner, revised, sources::newTrace))
-                .orElse(run);
-        if (run.isInconclusive() || complete.isInconclusive()) {
+
+        if (run.isInconclusive()) {
             return false;
         } else if (run instanceof Ended ended
                 && run.hasPassed()
@@ -207,10 +195,10 @@ final class BatchSearch {
                 && Occurrence.allOf(run).isEmpty()) {
             effectsFiles.savePassedFirstRun(Simulator.of(ended.sim()).inputs());
         }
-        sources.races.precededBy(spec, complete);
+        sources.races.precededBy(spec, run);
         omissions.add(spec);
-        add(spec, complete, /* isAdditional= */ true);
-        Runnable followUp = reports.followUpOf(complete);
+        add(spec, run, /* isAdditional= */ true);
+        Runnable followUp = reports.followUpOf(run);
         if (!isStopped && followUp != null) {
             followUp.run();
         }
@@ -222,7 +210,7 @@ final class BatchSearch {
         omissions.add(spec);
         Scheduler.Source source = sources.runs.sourceOfOldestRun();
         if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(spec.given(), run)) {
-            results.remarks.add("warning: The failing plan of seed " + run.seed()
+            results.notChecked.addOmission("The failing plan of seed " + run.seed()
                     + " from an earlier job was dropped, because the test now permits fewer faults. To replay it: "
                     + runner.command(run, null));
         } else {
@@ -252,32 +240,18 @@ final class BatchSearch {
             progress.done(results.statistics().failures());
         }
         if (options.shrinkBudget(true) > 0) {
-            time.runEnded(results.findings.inOrderOfRuns(Severity.FAILURE).size());
+            time.runEnded(results.findings.failing().size());
         }
         lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
     }
 
     private void announceFurtherFailures() {
-        for (Finding finding : results.findings.inOrderOfRuns(Severity.FAILURE)) {
+        for (Finding finding : results.findings.failing()) {
             if (finding.lacksOwnRun() && !options.isCommandLine() && announced.add(finding.id)) {
                 System.out.println(
                         "  The same run also shows: " + Ascii.truncate(finding.first.summary(), NOTICE_WIDTH, "..."));
             }
         }
-    }
-
-    /** Repeats each run that had several failures, so that each of them ends one run and can get a report. */
-    private void isolateFurtherFailures() {
-        List<RunSpec> runs = results.findings.inOrderOfRuns(Severity.FAILURE).stream()
-                .flatMap(finding -> finding.ownRun().stream())
-                .toList();
-        new Search(runner, RunSource.of(runs), runner.hang, (spec, run) -> {
-                    add(spec, run, /* isAdditional= */ true);
-                    return stop.permitsFailures();
-                })
-                .revising(results.findings.acceptance::revise)
-                .startingWhile(() -> stop.permitsFailures() && !time.deadline.hasPassed() && !runner.needsIsolation())
-                .run(1, sources::newTrace);
     }
 
     /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. No deadline prevents this, because the verdict depends on it. */
@@ -304,8 +278,8 @@ final class BatchSearch {
         results.omissions.addAll(
                 omissions.list(sources, hasRunsLeft, selection.seeds().size() - results.seedsRun));
         if (hasRunsLeft && progressFile != null && sources.sweep.awaitsFirstTrials()) {
-            results.remarks.add(
-                    "warning: This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu until this warning disappears.");
+            results.notChecked.addOmission(
+                    "This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu.");
         }
     }
 
@@ -324,7 +298,7 @@ final class BatchSearch {
         if (progressFile != null) {
             sweep.ifPresentOrElse(begun -> begun.save(results.seedsRun), resumed::keepCoverage);
             Stream<Plan> found = results.findings.all().stream()
-                    .filter(finding -> finding.severity.compareTo(Severity.WARNING) <= 0)
+                    .filter(finding -> !finding.isAccepted)
                     .map(finding -> finding.planForNextJob)
                     .distinct()
                     .limit(SAVED_FINDINGS_MAX);

@@ -1,13 +1,19 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.OperationCounts;
+import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.RecordedCounts;
+import dev.ariadne.sim.nemesis.KindInfo;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.workload.checks.SuccessRate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +31,11 @@ final class Coverage {
 
     /** Whether any run has reached each line that the test passed to {@link Sim#at}. */
     private final Map<String, Boolean> scriptedLines = new TreeMap<>();
+
+    /** The kinds that the fault windows have requested. */
+    private final Set<String> namedKinds = new TreeSet<>();
+
+    private final Map<String, SuccessRate> successRates = new TreeMap<>();
 
     private OperationCounts operations = OperationCounts.NONE;
     private boolean hasAbandonedOperation;
@@ -71,7 +82,13 @@ final class Coverage {
         Simulator.of(sim)
                 .scriptedLines()
                 .forEach((line, isReached) -> scriptedLines.merge(line, isReached, Boolean::logicalOr));
-        hasAbandonedOperation |= Simulator.of(sim).alarms().hasAbandonedOperation();
+        hasAbandonedOperation |= Simulator.of(sim).hasWorkloads()
+                && Simulator.of(sim).alarms().observations().stream().anyMatch(Observation::abandonsOperation);
+        Simulator.of(sim).successRates().forEach(rate -> successRates.merge(rate.workload(), rate, SuccessRate::plus));
+        sim.nemesis()
+                .history()
+                .windows()
+                .forEach(window -> namedKinds.addAll(window.space().kinds()));
         requiresFaults |= Simulator.of(sim).requiresFaults();
         if (Simulator.of(sim).hasMachines()) {
             fileSystems.add(Simulator.of(sim).diskModel().label());
@@ -107,6 +124,31 @@ final class Coverage {
                 .toList();
     }
 
+    /**
+     * Returns the workloads that hardly ever succeed, and the faults that the test has named in vain. The usual kinds are exempt, because {@code
+     * Faults.usual()} requests them for any program.
+     *
+     * @param isWhole whether the batch has had all runs of its test, and so its whole chance of each fault
+     */
+    List<SeedFailure> failures(long seed, boolean isWhole, String runs) {
+        List<SeedFailure> all = new ArrayList<>();
+        for (SuccessRate rate : successRates.values()) {
+            rate.check((violation, alarm) -> new SeedFailure(seed, "", violation, alarm))
+                    .ifPresent(all::add);
+        }
+        for (String kind : missingFaults()) {
+            boolean isUsual = KindInfo.all().stream()
+                    .anyMatch(row -> row.kind().name().equals(kind) && row.usual() != KindInfo.Usual.NEVER);
+            if (isWhole && namedKinds.contains(kind) && !isUsual && !lacksFaults()) {
+                String detail = "The test requests the fault " + kind + ", but it never happened in " + runs
+                        + ". Make the program use what that fault hits, run more seeds, or remove the fault.";
+                all.add(new SeedFailure(
+                        seed, "", new Violation("Missing fault", 0, detail), new Alarm(detail).identifiedBy(kind)));
+            }
+        }
+        return all;
+    }
+
     /** Returns a phrase that names the file systems, or an empty string if no run had machines. */
     String fileSystems() {
         return fileSystems.isEmpty() ? "" : "file system " + String.join(" or ", fileSystems) + ", ";
@@ -118,9 +160,7 @@ final class Coverage {
         if (!operations.equals(OperationCounts.NONE)) {
             lines.add("Operations: " + describeOperations());
         }
-        if (!missingFaults().isEmpty()) {
-            lines.add("Requested but never happened: " + String.join(", ", missingFaults()));
-        }
+
         return lines;
     }
 

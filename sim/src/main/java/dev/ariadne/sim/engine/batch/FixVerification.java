@@ -2,8 +2,6 @@ package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
-import dev.ariadne.sim.check.PassedFinding;
-import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.batch.VerificationSize.Part;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
@@ -252,8 +250,8 @@ final class FixVerification {
     }
 
     private RunResult run(Plan replayed) {
-        RunResult run = acceptance.run(
-                runner, detecting(RunSpec.replaying(replayed)), () -> Trace.withCheckpoints(Fingerprint.EVERY));
+        RunResult run = runner.run(
+                detecting(RunSpec.replaying(replayed)), () -> Trace.withCheckpoints(Fingerprint.EVERY), runner.hang);
         races.add(run);
         return run;
     }
@@ -281,28 +279,15 @@ final class FixVerification {
 
     /** Runs the search if necessary, and returns the finding that contradicts the fix. */
     private Optional<Finding> firstObjection(SeedBatch batch) {
-        List<Finding> all = batch.outcome().findings.all();
-        return Stream.concat(
-                        all.stream().filter(each -> each.severity != Severity.ACCEPTED && mayBeSameBug(each.first)),
-                        batch.failures().stream())
-                .findFirst();
+        return batch.failures().stream().min(Comparator.comparing(each -> !mayBeSameBug(each.first)));
     }
 
     private void trySearch(SeedBatch batch) {
         String ifFailed = "the plan passes, but the test's usual search fails";
         Finding found = firstObjection(batch).orElse(null);
         if (found != null) {
-            SimFailure report = batch.failures().contains(found)
-                    ? batch.diagnose(found)
-                    : new SimFailure(
-                            List.of(
-                                    found.first.summary(),
-                                    "Replay: " + found.run.command(runner).text()),
-                            null);
-            if (batch.failures().isEmpty()) {
-                batch.reject(verdict(ifFailed, found.first));
-            }
-            throw report.withLine(0, verdict(ifFailed, found.first))
+            throw batch.diagnose(found)
+                    .withLine(0, verdict(ifFailed, found.first))
                     .followedBy(batch.summary().ending());
         }
         try {
@@ -319,13 +304,11 @@ final class FixVerification {
                 && batch.outcome().gap(batch.settings.reachAll()) != null;
     }
 
-    /** A partial fix can change the evidence, but a question counts only if the plan names it. If the plan names no finding, any failed run may show its bug. */
+    /** A partial fix can change the evidence. If the plan names no finding, any failed run may show its bug. */
     private boolean mayBeSameBug(Occurrence occurrence) {
         return FindingId.of(given)
-                .map(id -> occurrence.is(PassedFinding.Kind.QUESTION)
-                        ? id.equals(occurrence.id())
-                        : id.place().equals(occurrence.id().place()))
-                .orElse(occurrence.warning().isEmpty());
+                .map(id -> id.place().equals(occurrence.id().place()) || occurrence.isNamedBy(id))
+                .orElse(true);
     }
 
     private String verdict(String ifFailed, Occurrence occurrence) {
@@ -344,8 +327,8 @@ final class FixVerification {
     /** Returns the occurrence in a run that prevents the verification. */
     private Optional<Occurrence> obstacleIn(RunResult run) {
         return Occurrence.allOf(run).stream()
-                .filter(each -> !acceptance.accepts(each) && (each.warning().isEmpty() || mayBeSameBug(each)))
-                .min(Comparator.comparing(each -> !mayBeSameBug(each)));
+                .filter(each -> !acceptance.accepts(each))
+                .findFirst();
     }
 
     private void printSuccess(SeedBatch batch) {
@@ -357,7 +340,7 @@ final class FixVerification {
             System.out.println("For the whole search, run the test without " + SimOption.VERIFY + ".");
         }
         if (batch.outcome().isExploring || batch.outcome().sweepObstacle != null) {
-            System.out.println("warning: The sweep has not tried all its faults on the changed code. Raise "
+            System.out.println("Not checked: The sweep has not tried all its faults on the changed code. Raise "
                     + SimOption.SEEDS + " until it is complete.");
         }
     }
@@ -383,8 +366,10 @@ final class FixVerification {
     private List<TimedFault> move(TimedFault line, long time) {
         requireTime();
         Sim survey = requirePass(
-                acceptance.run(
-                        runner, RunSpec.replaying(PlanVariants.forSurvey(plan, line)), () -> new Trace().withSteps()),
+                runner.run(
+                        RunSpec.replaying(PlanVariants.forSurvey(plan, line)),
+                        () -> new Trace().withSteps(),
+                        runner.hang),
                 "the test fails with fewer faults than the plan has");
         List<TimedFault> neighbours = firstOf(
                 PlanVariants.neighbours(line, time, survey),
@@ -470,7 +455,6 @@ final class FixVerification {
                     }
                     return failed.isEmpty();
                 })
-                .revising(acceptance::revise)
                 .startingWhile(() -> !deadline.hasPassed())
                 .run(options.threads(), Trace::new);
         progress.clear();
@@ -482,10 +466,6 @@ final class FixVerification {
         Occurrence obstacle = obstacleIn(run).orElse(null);
         if (obstacle == null) {
             return run.asEnded().sim();
-        } else if (obstacle.passed() != null) {
-            throw new SimFailure(
-                    List.of(verdict(ifFailed, obstacle), obstacle.summary(), "Replay: " + runner.command(run, null)),
-                    null);
         }
         System.out.println(FailureReport.notice(run, runner.folder.test()));
         Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)

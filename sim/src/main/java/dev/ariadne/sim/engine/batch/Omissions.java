@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
@@ -39,9 +38,7 @@ final class Omissions {
         if (sources.threads.needsDataRaceRuns() && !hasSearchedDataRaces) {
             omitted.add("the search for data races" + OUT_OF_TIME);
         }
-        for (Plan plan : sources.saved.unrepeated()) {
-            omitted.add("seed " + plan.seed() + ", which failed in an earlier job");
-        }
+
         return omitted;
     }
 }

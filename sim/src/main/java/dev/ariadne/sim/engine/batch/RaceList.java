@@ -5,7 +5,6 @@ import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.finding.RunId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.text.Quantities;
@@ -28,13 +27,6 @@ final class RaceList {
 
     RaceList(Runner runner) {
         this.runner = runner;
-    }
-
-    /** Returns the races of one run, with their stacks. */
-    static List<String> linesOf(Sim sim) {
-        return Simulator.of(sim).races().races().stream()
-                .flatMap(each -> each.race().lines().stream())
-                .toList();
     }
 
     /** Returns both stacks if a race has failed the run. */
@@ -67,19 +59,11 @@ final class RaceList {
                 (known, other) -> known.listed.orBetter(other.listed).equals(known.listed) ? known : other);
     }
 
-    List<String> report() {
-        List<String> lines = describe(any -> true);
-        if (checkedRuns > 0) {
-            lines.add(
-                    0,
-                    "Race detector: " + Quantities.count(entries.size(), "race") + " in "
-                            + Quantities.count(checkedRuns, "sampled run")
-                            + (incompleteRuns == 0
-                                    ? ""
-                                    : ", of which " + incompleteRuns + " reached the limit on accesses")
-                            + "; stale reads are not simulated");
-        }
-        return lines;
+    Optional<String> summary() {
+        return Optional.of("Race detector: " + Quantities.count(checkedRuns, "sampled run")
+                        + (incompleteRuns == 0 ? "" : ", of which " + incompleteRuns + " reached the limit on accesses")
+                        + "; stale reads are not simulated")
+                .filter(any -> checkedRuns > 0);
     }
 
     /** Returns the stacks and the replay command of each selected race. */

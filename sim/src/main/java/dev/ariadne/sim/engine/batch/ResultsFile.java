@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.SimFailure;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The results of a batch as JSON. {@code docs/results.schema.json} defines the format. The file is rewritten whenever more is known. */
 final class ResultsFile {
     /** Increase it only if a member is removed or changes its meaning. */
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     private final Runner runner;
     private final BatchResults results;
@@ -59,8 +57,7 @@ final class ResultsFile {
         json.put("coverage", results.sweep == null ? null : results.sweep.json());
         json.put("sweepNotBegun", results.sweepObstacle);
         json.put("notRun", results.omissions);
-        json.put("tolerated", results.tolerated.lines());
-        json.put("warnings", results.warnings());
+        json.put("notChecked", results.notChecked.entries());
         json.put(
                 "findings",
                 results.findings.all().stream().map(ResultsFile::finding).toList());
@@ -68,7 +65,7 @@ final class ResultsFile {
                 "stale",
                 results.findings.stale().stream().map(FindingId::toString).toList());
         Path plans = copy == null ? null : copy.toAbsolutePath().getParent();
-        for (Finding finding : results.findings.inOrderOfRuns(Severity.FAILURE)) {
+        for (Finding finding : results.findings.failing()) {
             if (!finding.lacksOwnRun()) {
                 failures.put(finding.id, new FailureJson(finding, runner.command(finding.failedRun(), plans)));
             }
@@ -78,7 +75,7 @@ final class ResultsFile {
     private static Map<String, Object> finding(Finding finding) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("id", finding.id.toString());
-        json.put("severity", finding.severity.name().toLowerCase(Locale.ROOT));
+        json.put("severity", finding.isAccepted ? "accepted" : "failure");
         json.put("summary", finding.first.summary());
         json.put("runs", finding.runs());
         json.put("foundBy", finding.origins);

@@ -21,7 +21,6 @@ import dev.ariadne.sim.engine.search.FailureRate;
 import dev.ariadne.sim.engine.search.SweepProgress;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Shard;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.text.Secrets;
@@ -30,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -201,7 +199,7 @@ public final class SeedBatch {
                             verdict,
                             results.codeCoverage,
                             results.progressLines(),
-                            results.tolerated.lines(),
+                            results.notChecked.entries(),
                             results.effects,
                             ProjectSources.ofCurrentModule()));
         } else if (!results.effects.isEmpty()) {
@@ -276,31 +274,20 @@ public final class SeedBatch {
         return new BatchSummary(runner, outcome(), coveragePage());
     }
 
-    /** Returns a warning if only the warm-up run differs from its repetitions. */
+    /** Returns a remark if only the warm-up run differs from its repetitions. */
     private List<String> checkDeterminism() {
         RunResult first = outcome().first;
         RunResult again = outcome().repetition;
         RunResult warmUp = outcome().warmUp;
         if (first == null || again == null) {
             return List.of();
-        } else if (!first.equals(warmUp)
-                || (runner.rules().comparesWarmUpAfterBoot() && differAfterCostlyBoot(first, again))) {
+        } else if (!first.equals(warmUp)) {
             Nondeterminism.check(runner, first, again);
             return warmUp instanceof Hung ? FirstRun.check(runner, warmUp, again) : List.of();
         } else if (!first.isSameRun(again)) {
             Nondeterminism.check(runner, again, runner.run(again.seed(), again.given()));
         }
         return FirstRun.check(runner, first, again);
-    }
-
-    /** Returns whether the runs differ after the boot, which is the only part of a costly test that needs a warm-up. */
-    private static boolean differAfterCostlyBoot(RunResult first, RunResult again) {
-        OptionalLong boot = bootHashOf(first);
-        return first.isCostly() && !first.isSameRun(again) && boot.isPresent() && boot.equals(bootHashOf(again));
-    }
-
-    private static OptionalLong bootHashOf(RunResult run) {
-        return run instanceof Ended ended ? Simulator.of(ended.sim()).bootHash() : OptionalLong.empty();
     }
 
     private void checkGaps() {

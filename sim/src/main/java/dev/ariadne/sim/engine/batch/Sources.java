@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.run.Plans;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.engine.search.SweepProgress;
@@ -48,7 +47,7 @@ final class Sources {
     private final @Nullable GuidedSearch guided;
     private final @Nullable DiskCallCrashes crashes;
 
-    Sources(SeedBatch batch, SweepProgress resumed, Findings findings) {
+    Sources(SeedBatch batch, SweepProgress resumed) {
         Options options = batch.options;
 
         SeedSelection selection = batch.selection;
@@ -99,11 +98,8 @@ final class Sources {
         }
         runs = new RunModifier(
                 new Scheduler(all),
-                findings,
                 new RunModifier.Settings(
-                        share,
-                        /* detectsRaces= */ batch.runner.testClass().isPresent(),
-                        /* keepsSeedsExact= */ !sweeps));
+                        share, /* detectsRaces= */ batch.runner.testClass().isPresent()));
     }
 
     /** The seeds of a batch without a sweep must run exactly as they are. */
@@ -114,7 +110,7 @@ final class Sources {
                 || isList(batch.options)) {
             return Share.NONE;
         }
-        return sweeps && batch.runner.rules().variesHalfOfRuns() ? Share.HALF : Share.FEW;
+        return sweeps && batch.runner.isUsersTest() ? Share.HALF : Share.FEW;
     }
 
     static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -60,7 +61,7 @@ final class StopRule {
             failuresLeft = 0;
         }
         boolean repeats = failure != null && failure.runs() > 1;
-        streak = repeats && !Simulator.of(ended.sim()).alarms().verdict().hasOnlyKnownFindings() ? streak + 1 : 0;
+        streak = repeats && !run.hasReturned() ? streak + 1 : 0;
         failuresLeft -= failure == null ? 0 : 1;
         seedsSinceNew++;
         repeatsSinceNew += repeats ? 1 : 0;
@@ -75,8 +76,12 @@ final class StopRule {
 
     private static boolean failsInSetup(Ended run, Finding failure) {
         boolean followsFault = failure.first.followsFault();
+        boolean neverSucceeds =
+                failure.first.failure().violation().check().equals(GenericCheck.FAILURE_WITHOUT_FAULT.title)
+                        && Simulator.of(run.sim()).operationCounts().completed() == 0;
         return Simulator.of(run.sim()).progress().hasFailedInSetup(followsFault)
-                || (isMisuse(failure) && !followsFault);
+                || (isMisuse(failure) && !followsFault)
+                || neverSucceeds;
     }
 
     private static boolean isMisuse(@Nullable Finding failure) {
@@ -88,14 +93,11 @@ final class StopRule {
         return !keepsGoing && !failedChecks.isEmpty();
     }
 
-    /** Returns whether the batch may still add a failure to those that it has. */
-    boolean permitsFailures() {
-        return failuresLeft > 0 && failedChecks.size() < checksMax;
-    }
-
     /** @param isExploring whether the sweep has faults that it has never tried */
     boolean isMet(boolean isExploring) {
         boolean isClear = repeatsSinceNew >= REPEATS_MAX || seedsSinceNew >= SEEDS_MAX || eventsSinceNew >= EVENTS_MAX;
-        return !permitsFailures() || (endsWithFailure() && isClear && (!isExploring || streak >= STREAK_MAX));
+        return failuresLeft <= 0
+                || failedChecks.size() >= checksMax
+                || (endsWithFailure() && isClear && (!isExploring || streak >= STREAK_MAX));
     }
 }

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.engine.batch;
 
+import com.google.common.collect.Iterables;
 import com.google.common.io.Files;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
@@ -28,17 +30,14 @@ import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.text.Secrets;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,7 +45,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +68,7 @@ public final class TestParts {
     /** A replay shows exactly the requested run, so it shrinks only on request. */
     private final Diagnoser diagnoser;
 
+    private final Acceptance acceptance;
     private @Nullable SeedBatch batch;
 
     /** A part of a test. Its body throws a {@code SimFailure} if the part fails. */
@@ -84,6 +83,9 @@ public final class TestParts {
         folder = runner.folder;
         runner.saveEffectsIn(new EffectsFiles(runner, options));
         kept = new KeptPlans(runner);
+        acceptance = options.get(SimOption.PLAN)
+                .map(file -> Acceptance.ofReplay(runner, options, options.plan(SimOption.PLAN, file)))
+                .orElseGet(() -> Acceptance.ofSearch(runner, options));
         diagnoser = new Diagnoser(runner, options.shrinkBudget(false), options);
     }
 
@@ -155,7 +157,7 @@ public final class TestParts {
 
     private void replayRequested(
             long seed, @Nullable Plan plan, String stem, ReplayLine command, Optional<String> file) {
-        replay(seed, plan, stem, command, file, run -> false);
+        replay(seed, plan, stem, command, file);
         file.ifPresent(path -> System.out.println(
                 "  One passing run does not show that a bug is fixed. To check that, run: " + kept.command(path)));
     }
@@ -167,15 +169,6 @@ public final class TestParts {
                 .isPresent();
     }
 
-    private static Plan withKnownFindingsOf(RunResult run, Plan plan) {
-        if (!(run instanceof Ended)) {
-            return plan;
-        }
-        return new RunSpec(plan, new Branch.Replay())
-                .withKnobs(RunSpec.replaying(run.plan()).known().knobs())
-                .given();
-    }
-
     private void replayResource(String name) {
         Plan plan;
         try (InputStream in = open(name)) {
@@ -184,29 +177,10 @@ public final class TestParts {
             throw new BadSettingException(folder.test() + ": " + name + ": " + e.getMessage());
         }
         String stem = "plan-" + name.replaceFirst("\\.plan$", "").replaceAll("[^\\w.-]", "_");
-        Acceptance acceptance = Acceptance.ofReplay(runner, options, SavedPlans.withoutSavedKnobs(plan));
-        if (!acceptance.isEmpty()) {
-            RunSpec spec = RunSpec.replaying(plan);
-            RunResult run = warmed(plan.seed(), plan, () -> acceptance.run(runner, spec, Trace::new))
-                    .later();
-            if (acceptance.acceptsFailureOf(run) && !acceptance.isComplete(run) && endsAtOtherFinding(plan, run)) {
-                throw new SimFailure(
-                        List.of(
-                                "The plan " + name + " is inconclusive, because another finding ends its run.",
-                                ACCEPTED_END + run.headline(),
-                                ACCEPTED_REMEDY),
-                        null);
-            }
-            plan = withKnownFindingsOf(run, plan);
-        }
+
         String file = kept.write(stem, plan);
         Sim sim = replay(
-                plan.seed(),
-                plan,
-                stem,
-                replay.with(SimOption.PLAN, folder.pathOf(stem + ".plan")),
-                Optional.of(file),
-                acceptance::acceptsFailureOf);
+                plan.seed(), plan, stem, replay.with(SimOption.PLAN, folder.pathOf(stem + ".plan")), Optional.of(file));
         if (SavedPlans.isOfOtherVersion(plan)) {
             int variants = new VariantSearch(runner, options, acceptance, name)
                     .run(SavedPlans.withAbsoluteTimes(plan, sim), sim);
@@ -222,13 +196,7 @@ public final class TestParts {
      *
      * @param file the plan with which the user can verify a fix
      */
-    private Sim replay(
-            long seed,
-            @Nullable Plan plan,
-            String stem,
-            ReplayLine command,
-            Optional<String> file,
-            Predicate<RunResult> isAccepted) {
+    private Sim replay(long seed, @Nullable Plan plan, String stem, ReplayLine command, Optional<String> file) {
         ReplayDebugger debugger = new ReplayDebugger(runner, options);
         Supplier<TracedRun> run = () -> debugger.watch(() -> TracedRun.saved(runner, seed, plan, stem));
         Warmed<TracedRun> runs = plan != null && RunSpec.replaysWithoutWarmUp(plan) && !debugger.isRequested()
@@ -242,14 +210,16 @@ public final class TestParts {
         if (result instanceof Ended) {
             SecondRun.addTo(traced, runner, options);
         }
-        if (!(result instanceof Ended ended) || (result instanceof Failed && !isAccepted.test(result))) {
+        Findings findings = new Findings(acceptance);
+        if (findings.decide(RunSpec.ofSeed(seed), result).isPresent() || !(result instanceof Ended ended)) {
             System.out.println(FailureReport.notice(result, folder.test()));
             Diagnosis diagnosis = diagnoser.ofReplay(traced, stem, command);
             throw FailureReport.publish(
-                    file.isPresent() && diagnosis.failed().isSameRun(result)
-                            ? diagnosis.withField(KeptPlans.LABEL, kept.command(file.get()))
-                            : kept.addTo(diagnosis, 0, 0),
-                    runner);
+                            file.isPresent() && diagnosis.failed().isSameRun(result)
+                                    ? diagnosis.withField(KeptPlans.LABEL, kept.command(file.get()))
+                                    : kept.addTo(diagnosis, 0, 0),
+                            runner)
+                    .followedBy(FindingLines.objections(findings));
         }
         PageFiles.write(traced, folder, stem, command);
         Sim sim = ended.sim();
@@ -259,8 +229,16 @@ public final class TestParts {
             folder.write(stem + ".plan", PlanText.write(plan));
             throw new SimFailure(describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan"))), null);
         }
-        if (result instanceof Failed) {
-            System.out.println(folder.test() + ": the plan ends at an accepted finding: " + result.headline());
+        findings.saveAccepted().forEach(line -> System.out.println(folder.test() + ": " + line));
+        if (plan != null && !acceptance.isComplete(result) && endsAtOtherFinding(plan, result)) {
+            throw new SimFailure(
+                    List.of(
+                            "The replay of seed " + seed + " is inconclusive, because another finding ends its run.",
+                            ACCEPTED_END + result.headline(),
+                            ACCEPTED_REMEDY),
+                    null);
+        } else if (result instanceof Failed) {
+            System.out.println(folder.test() + ": the run ends at an accepted finding: " + result.headline());
             return sim;
         }
         long stalls = ended.stalls();
@@ -268,17 +246,12 @@ public final class TestParts {
                 + Quantities.count(Simulator.of(sim).plan().faults().size(), "fault") + ", "
                 + (stalls == 0 ? "" : Quantities.count(stalls, "stall") + ", ")
                 + Quantities.count(sim.world().steps(), "event") + ")");
-        Stream.concat(
-                        traced.files().entrySet().stream()
-                                .map(saved -> FailureReport.field(saved.getKey(), saved.getValue())),
-                        Warnings.ofRun(sim.warnings()).stream())
-                .forEach(line -> System.out.println("  " + Secrets.mask(line)));
-        Simulator.of(sim)
-                .alarms()
-                .verdict()
-                .questions()
-                .forEach(text -> System.out.println("  question: " + Secrets.mask(text)));
-        RaceList.linesOf(sim).forEach(line -> System.out.println("  " + Secrets.mask(line)));
+        NotChecked notChecked = new NotChecked(runner);
+        notChecked.add(sim);
+        traced.files().forEach((label, path) -> System.out.println("  " + FailureReport.field(label, path)));
+        Iterables.concat(
+                        notChecked.shortLines(), FindingLines.ofOneRun(findings).lines())
+                .forEach(line -> System.out.println("  " + line));
         return sim;
     }
 
@@ -336,9 +309,9 @@ public final class TestParts {
     }
 
     private void checkFirstRun(@Nullable RunResult first, RunResult later) {
-        List<String> warning = FirstRun.check(runner, first, later);
-        if (!warning.isEmpty()) {
-            System.out.println(folder.test() + ": " + Secrets.mask(String.join(System.lineSeparator(), warning)));
+        List<String> remark = FirstRun.check(runner, first, later);
+        if (!remark.isEmpty()) {
+            System.out.println(folder.test() + ": " + Secrets.mask(String.join(System.lineSeparator(), remark)));
         }
     }
 

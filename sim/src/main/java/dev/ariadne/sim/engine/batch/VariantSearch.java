@@ -46,8 +46,8 @@ final class VariantSearch {
         VerificationSize size = VerificationSize.of(replay);
         List<Plan> variants = new ArrayList<>();
         for (TimedFault line : PlanVariants.linesToMove(plan, replay).toList()) {
-            RunResult survey = acceptance.run(
-                    runner, RunSpec.replaying(PlanVariants.forSurvey(plan, line)), () -> new Trace().withSteps());
+            RunResult survey = runner.run(
+                    RunSpec.replaying(PlanVariants.forSurvey(plan, line)), () -> new Trace().withSteps(), runner.hang);
             if (fails(survey)) {
                 throw report(survey);
             }
@@ -69,7 +69,6 @@ final class VariantSearch {
                     }
                     return failed.isEmpty();
                 })
-                .revising(acceptance::revise)
                 .run(options.threads(), Trace::new);
         progress.clear();
         if (!failed.isEmpty()) {

@@ -5,29 +5,21 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.FailureType;
-import dev.ariadne.sim.check.KnownFindings;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
-import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
-import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.settings.Options;
-import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Quantities;
-import dev.ariadne.sim.world.Trace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +29,16 @@ public final class Acceptance {
     private final String test;
     private final String scope;
     private final boolean acceptsAll;
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     /** The finding of the plan that is being replayed or verified, if any. */
     private final @Nullable FindingId replayed;
 
     private final List<AcceptedFinding> entries = new ArrayList<>();
 
-    /** With {@code -Dsim.all}, the user wants to accept flaky tests, which must not hide the failure of a simulation. */
+    /** Each factory also makes the runs of the runner continue past the accepted findings.  */
     public static Acceptance ofSearch(Runner runner, Options options) {
-        boolean acceptsAll = options.isOn(SimOption.ACCEPT, false)
-                && options.get(SimOption.ALL).orElse("false").equals("false");
-        return new Acceptance(runner, options, runner.isUsersTest() && acceptsAll, null);
+        return new Acceptance(runner, options, runner.isUsersTest() && options.isOn(SimOption.ACCEPT, false), null);
     }
 
     /** The finding that a plan has shown must not occur again, even if it is still in the file. */
@@ -71,6 +62,19 @@ public final class Acceptance {
         }
         entries.sort(Comparator.comparing((AcceptedFinding entry) -> entry.id().isWildcard())
                 .thenComparing(AcceptedFinding::isImprecise));
+        runner.stopAt(isEmpty() ? null : this::stopsRun);
+    }
+
+    /** A run ends at its first finding that is not accepted. */
+    private boolean stopsRun(Sim run, Observation seen) {
+        // The IDs depend on the class files, which the loader of an isolated test may not show.
+        ClassLoader ofRun = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(loader);
+        try {
+            return !Occurrence.of(run, seen).stream().allMatch(this::accepts);
+        } finally {
+            Thread.currentThread().setContextClassLoader(ofRun);
+        }
     }
 
     private static String asWord(String name) {
@@ -78,7 +82,7 @@ public final class Acceptance {
     }
 
     /** Returns whether no finding of this test can be an accepted one. */
-    public boolean isEmpty() {
+    private boolean isEmpty() {
         return entries.isEmpty() && !acceptsAll;
     }
 
@@ -98,8 +102,8 @@ public final class Acceptance {
                         : occurrence.isNamedExactlyBy(entry.id()));
     }
 
-    /** Returns whether the file names an occurrence, even if the qualifier {@code after-faults} excludes it. */
-    public boolean hasEntryFor(Occurrence occurrence) {
+    /** Returns whether the file names an occurrence, even if its entry is imprecise, or the qualifier {@code after-faults} excludes it. */
+    boolean hasEntryFor(Occurrence occurrence) {
         return entriesFor(occurrence).findAny().isPresent();
     }
 
@@ -124,7 +128,19 @@ public final class Acceptance {
     }
 
     private boolean isListed(Occurrence occurrence, boolean followsFault) {
-        return hasEntryFor(occurrence) && (followsFault || !has(occurrence, Qualifier.AFTER_FAULTS));
+        return entriesFor(occurrence)
+                .anyMatch(entry -> !entry.isImprecise() && (followsFault || !entry.has(Qualifier.AFTER_FAULTS)));
+    }
+
+    /** Returns why the entry that names an occurrence does not accept it, or an empty string. */
+    public String objectionTo(Occurrence occurrence) {
+        if (!hasEntryFor(occurrence) || accepts(occurrence) || !isPossible(occurrence)) {
+            return "";
+        }
+        return entriesFor(occurrence).allMatch(AcceptedFinding::isImprecise)
+                ? "its entry in " + AcceptedFile.NAME + " could also hide another bug; refine it with "
+                        + SimOption.ACCEPT
+                : "accepted only after faults, but now occurs without any";
     }
 
     public boolean accepts(Occurrence occurrence) {
@@ -144,44 +160,6 @@ public final class Acceptance {
                 && Occurrence.failuresOf(run).stream().allMatch(this::accepts);
     }
 
-    /** Returns the run to perform instead of one that has ended at an accepted finding, or has passed a finding that is not accepted. */
-    public Optional<RunSpec> revise(RunSpec spec, RunResult run) {
-        Map<String, String> knobs = new TreeMap<>(spec.given().knobs());
-        if (isEmpty() && !knobs.containsValue(KnownFindings.ACCEPTED)) {
-            return Optional.empty();
-        }
-        for (Occurrence occurrence : Occurrence.allOf(run)) {
-            if (!accepts(occurrence)) {
-                occurrence
-                        .knob()
-                        .ifPresent(knob -> knobs.replace(knob, KnownFindings.ACCEPTED, KnownFindings.REJECTED));
-                occurrence
-                        .knobOfStrictWarning()
-                        .filter(any -> acceptsFailureOf(run))
-                        .ifPresent(knob -> knobs.put(knob, KnownFindings.REJECTED));
-            } else if (occurrence.passed() != null) {
-                occurrence.knob().ifPresent(knob -> knobs.replace(knob, "true", KnownFindings.ACCEPTED));
-            } else {
-                knobOf(run, idOf(occurrence)).ifPresent(knob -> knobs.putIfAbsent(knob, KnownFindings.ACCEPTED));
-            }
-        }
-        return knobs.equals(spec.given().knobs()) ? Optional.empty() : Optional.of(spec.withKnobs(knobs));
-    }
-
-    /** Performs one run, which continues past the accepted findings wherever it can. */
-    public RunResult run(Runner runner, RunSpec spec, Supplier<Trace> traces) {
-        List<RunResult> results = new ArrayList<>();
-        Search.of(runner, List.of(spec), results::add).revising(this::revise).run(1, traces);
-        return results.get(0);
-    }
-
-    /** Returns the knob with which a run would continue past its failure, if it can. */
-    static Optional<String> knobOf(RunResult failed, FindingId id) {
-        return failed instanceof Ended ended
-                ? Simulator.of(ended.sim()).alarms().verdict().newFinding(id.isWildcard())
-                : Optional.empty();
-    }
-
     /** Returns whether {@code -Dsim.accept} could save a finding only by writing a wildcard, which would also cover new bugs. */
     boolean needsWildcard(Finding accepted) {
         return accepted.id.isWildcard() && !isListed(accepted.first, accepted.alwaysFollowsFault());
@@ -198,23 +176,19 @@ public final class Acceptance {
     }
 
     /**
-     * Writes findings to the file if {@code -Dsim.accept} is set, and replaces the imprecise entries that have covered them.
+     * Writes findings to the file if {@code -Dsim.accept} is set, and replaces the entries of earlier versions that have covered them.
      *
      * @param named the entries that have named each finding
      * @return the lines for the summary
      */
     List<String> save(List<Finding> accepted, SetMultimap<FindingId, AcceptedFinding> named) {
-        Set<AcceptedFinding> imprecise = accepted.stream()
-                .flatMap(each -> named.get(each.id).stream())
-                .filter(AcceptedFinding::isImprecise)
-                .collect(ImmutableSet.toImmutableSet());
         if (!acceptsAll || accepted.isEmpty()) {
-            return imprecise.stream()
-                    .map(entry -> "The entry " + entry.id() + " in " + AcceptedFile.NAME
-                            + " is imprecise, so it can also accept another bug. Refine it with " + SimOption.ACCEPT
-                            + ".")
-                    .toList();
+            return List.of();
         }
+        Set<AcceptedFinding> imprecise = accepted.stream()
+                .flatMap(each ->
+                        named.get(each.id).stream().filter(entry -> entry.isImprecise() || !entry.names(each.id)))
+                .collect(ImmutableSet.toImmutableSet());
         AcceptedFile.update(top, file -> {
             for (Finding each : accepted) {
                 file.addFinding(

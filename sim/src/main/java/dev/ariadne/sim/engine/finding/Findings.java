@@ -4,21 +4,18 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.check.KnownFindings;
-import dev.ariadne.sim.check.PassedFinding.Kind;
-import dev.ariadne.sim.check.Policy;
-import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.RunSpec;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,70 +25,49 @@ public final class Findings {
     private static final int VARIANTS_MAX = 5;
 
     public final Acceptance acceptance;
-    private final Policy policy;
-    private final Map<FindingId, Finding> all = new LinkedHashMap<>();
 
-    /** The knobs with which runs continue past the findings of each severity. */
-    private final SetMultimap<Severity, String> knobs = LinkedHashMultimap.create();
+    private final Map<FindingId, Finding> all = new LinkedHashMap<>();
 
     /** The entries of the accepted file that have named each finding. */
     private final SetMultimap<FindingId, AcceptedFinding> entries = LinkedHashMultimap.create();
 
-    public Findings(Acceptance acceptance, Policy policy) {
+    public Findings(Acceptance acceptance) {
         this.acceptance = acceptance;
-        this.policy = policy;
     }
 
-    /** Adds a run, and returns its finding if the run fails the test. */
-    public Optional<Finding> add(RunSpec spec, RunResult run) {
+    /** Adds the findings of a run, and returns the one with which the run fails the test. Every finding fails the test unless it is accepted. */
+    public Optional<Finding> decide(RunSpec spec, RunResult run) {
+        return decide(Occurrence.allOf(run), spec, run, /* belongsToRun= */ true);
+    }
+
+    /** Adds a failure that only all runs together show, and returns its finding unless it is accepted. */
+    public Optional<Finding> decideForBatch(SeedFailure failure, RunResult anyRun) {
+        List<Occurrence> occurrences = Occurrence.of(failure, /* endsRun= */ false, /* followsFault= */ false);
+        return decide(occurrences, RunSpec.ofSeed(anyRun.seed()), anyRun, /* belongsToRun= */ false);
+    }
+
+    private Optional<Finding> decide(List<Occurrence> occurrences, RunSpec spec, RunResult run, boolean belongsToRun) {
         Set<FindingId> seen = new LinkedHashSet<>();
         Finding failure = null;
-        for (Occurrence occurrence : Occurrence.allOf(run)) {
+        for (Occurrence occurrence : occurrences) {
+            FindingId id = idOf(occurrence);
             boolean isAccepted = acceptance.accepts(occurrence);
-            if ((!isAccepted && isOmitted(occurrence, failure != null)) || !seen.add(idOf(occurrence))) {
+            if (!seen.add(id)) {
                 continue;
             }
-            boolean wouldFail = occurrence.passed() == null || (failure != null && occurrence.is(Kind.FURTHER_FAILURE));
-            Severity severity = isAccepted
-                    ? Severity.ACCEPTED
-                    : wouldFail
-                            ? policy.severityOfFailure(spec.isHarsh())
-                            : occurrence.is(Kind.QUESTION) ? Severity.QUESTION : Severity.WARNING;
-            boolean isFurther = wouldFail && failure != null && !isAccepted;
-            Finding finding = add(occurrence, severity, spec, run, isFurther);
-            if (occurrence.passed() == null && !isFurther) {
-                failure = isAccepted ? failure : finding;
-                Acceptance.knobOf(run, finding.id).ifPresent(knobs.get(severity)::add);
+            acceptance.entriesFor(occurrence).limit(1).forEach(entry -> entries.put(id, entry));
+            boolean isFailure = !isAccepted && failure == null;
+            Finding finding = all.get(id);
+            if (finding == null || (finding.isAccepted && !isAccepted) || (finding.lacksOwnRun() && isFailure)) {
+                finding = new Finding(id, isAccepted, occurrence, spec, run, isFailure && belongsToRun);
+                all.put(id, finding);
             }
-            occurrence.knob().ifPresent(knobs.get(severity)::add);
+            if (finding.isAccepted == isAccepted) {
+                finding.add(occurrence, run);
+            }
+            failure = isFailure ? finding : failure;
         }
-        return Optional.ofNullable(failure)
-                .filter(finding -> finding.severity == Severity.FAILURE && !finding.lacksOwnRun());
-    }
-
-    /** Returns whether an occurrence was listed for an earlier run, or may be a consequence of this run's failure. */
-    private static boolean isOmitted(Occurrence occurrence, boolean hasFailure) {
-        return occurrence.is(Kind.KNOWN)
-                || (hasFailure
-                        ? occurrence.mayBeConsequence()
-                        : occurrence.is(Kind.FURTHER_FAILURE)
-                                && occurrence.warning().isEmpty());
-    }
-
-    private Finding add(Occurrence occurrence, Severity severity, RunSpec spec, RunResult run, boolean isFurther) {
-        FindingId id = idOf(occurrence);
-        acceptance.entriesFor(occurrence).limit(1).forEach(entry -> entries.put(id, entry));
-        Finding finding = all.get(id);
-        if (finding == null
-                || severity.compareTo(finding.severity) < 0
-                || (severity == finding.severity && finding.lacksOwnRun() && !isFurther)) {
-            finding = new Finding(id, severity, occurrence, spec, run, isFurther);
-            all.put(id, finding);
-        }
-        if (severity == finding.severity && isFurther == finding.lacksOwnRun()) {
-            finding.add(occurrence, run);
-        }
-        return finding;
+        return Optional.ofNullable(failure);
     }
 
     private FindingId idOf(Occurrence occurrence) {
@@ -105,36 +81,18 @@ public final class Findings {
                 : id.withAnyEvidence();
     }
 
-    /**
-     * Lets a run continue past the findings so far, because a frequent finding would hide every later one.
-     *
-     * @param isExact whether the run should stay as it is, so that it continues only past the accepted findings
-     */
-    public RunSpec continuePastKnown(RunSpec spec, boolean isExact) {
-        Map<String, String> known = new TreeMap<>();
-        knobs.get(Severity.ACCEPTED).forEach(knob -> known.put(knob, KnownFindings.ACCEPTED));
-        if (!isExact) {
-            knobs.get(Severity.FAILURE).forEach(knob -> known.put(knob, "true"));
-        }
-        if (!isExact && spec.isHarsh()) {
-            knobs.get(Severity.WARNING).forEach(knob -> known.put(knob, "true"));
-        }
-        return known.isEmpty() ? spec : spec.withKnobs(known);
-    }
-
     /** Returns the findings, the most serious first, and otherwise in the order of their first runs. */
     public List<Finding> all() {
         return all.values().stream().sorted(Finding.MOST_SERIOUS_FIRST).toList();
     }
 
-    public List<Finding> inOrderOfRuns(Severity severity) {
-        return all.values().stream()
-                .filter(finding -> finding.severity == severity)
-                .toList();
+    /** Returns the findings that fail the test, in the order of their first runs. */
+    public List<Finding> failing() {
+        return all.values().stream().filter(finding -> !finding.isAccepted).toList();
     }
 
-    public List<Finding> of(Severity severity) {
-        return all().stream().filter(finding -> finding.severity == severity).toList();
+    public List<Finding> accepted() {
+        return all.values().stream().filter(finding -> finding.isAccepted).toList();
     }
 
     /** Returns the IDs of all other findings and of the accepted ones. The report of a finding must not shrink to any of them. */
@@ -147,7 +105,7 @@ public final class Findings {
     /** Saves the findings that {@code -Dsim.accept} can accept, and returns the lines that the summary has about the file. */
     public List<String> saveAccepted() {
         return acceptance.save(
-                of(Severity.ACCEPTED).stream()
+                accepted().stream()
                         .filter(finding -> !finding.id.isWildcard() && !isUnsaved(finding))
                         .toList(),
                 entries);
@@ -155,17 +113,34 @@ public final class Findings {
 
     /** Returns whether {@code -Dsim.accept} omits a finding, because its check has too many different messages. */
     public boolean isUnsaved(Finding finding) {
-        return finding.severity == Severity.ACCEPTED
+        return finding.isAccepted
                 && (finding.id.isWildcard() || !entries.containsKey(finding.id))
                 && missingWildcards().anyMatch(wildcard -> wildcard.id.equals(finding.id.withAnyEvidence()));
     }
 
     private Stream<Finding> missingWildcards() {
-        return inOrderOfRuns(Severity.ACCEPTED).stream().filter(acceptance::needsWildcard);
+        return accepted().stream().filter(acceptance::needsWildcard);
+    }
+
+    /**
+     * Returns why the accepted findings do not let the test pass, or nothing if they do.
+     *
+     * @param hasCompleteRun whether any run {@linkplain Acceptance#isComplete is complete}
+     */
+    public Optional<String> objection(boolean hasCompleteRun) {
+        List<String> unsaved = describeUnsaved();
+        return !unsaved.isEmpty()
+                ? Optional.of(String.join("\n", unsaved))
+                : accepted().stream()
+                        .filter(any -> !hasCompleteRun)
+                        .max(Comparator.comparingInt(Finding::endedRuns))
+                        .map(end ->
+                                "Every seed ended at an accepted finding, so nothing after it was tested. Fix that bug, or run more seeds."
+                                        + Qualifier.ENDS_EVERY_RUN.advice(end));
     }
 
     /** Returns a line for each check whose findings {@code -Dsim.accept} omits. */
-    public List<String> describeUnsaved() {
+    private List<String> describeUnsaved() {
         return missingWildcards()
                 .map(finding -> "-Dsim.accept cannot accept \"" + FailureKind.headline(finding.first.failure())
                         + "\", because its message varies too much. Remove the varying words from the message, or write '"

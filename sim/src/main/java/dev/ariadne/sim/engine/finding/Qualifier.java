@@ -11,6 +11,12 @@ public enum Qualifier {
     /** The test may pass without a completed operation, if every run shows the finding. */
     FAILS_EVERY_OPERATION;
 
+    /** Returns the sentence that suggests this qualifier for a finding, with a leading space. */
+    public String advice(Finding finding) {
+        return " To let the test pass nevertheless, write " + this + " after the ID " + finding.id + " in "
+                + AcceptedFile.NAME + ".";
+    }
+
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

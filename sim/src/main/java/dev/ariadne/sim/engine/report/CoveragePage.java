@@ -71,7 +71,7 @@ public final class CoveragePage {
      */
     public record Verdict(boolean isPassed, String reason, List<ListedFinding> findings) {}
 
-    /** @param label the severity of the finding, or its state in the file of accepted findings */
+    /** @param label "failure", or the state of the finding in the file of accepted findings */
     public record ListedFinding(String label, FindingId id, String text, String remarks) {}
 
     private record FileName(String packageName, String name) {}
@@ -136,7 +136,7 @@ public final class CoveragePage {
             Verdict verdict,
             SweepSummary summary,
             List<String> progress,
-            List<String> tolerated,
+            List<String> notChecked,
             EffectsReport effects,
             SourceFile.Finder sources) {
         Report report = summary.report;
@@ -147,7 +147,7 @@ public final class CoveragePage {
                 progress.isEmpty()
                         ? List.of("The test requests no faults from sim.run, so it has no sweep.")
                         : progress);
-        page.addList("<h2>Tolerated</h2>\n", tolerated);
+        page.addList("<h2>Not checked</h2>\n", notChecked);
         page.addList("<h2>Not covered</h2>\n", summary.gapLines());
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);
         page.files.forEach((file, lines) -> page.addFile(

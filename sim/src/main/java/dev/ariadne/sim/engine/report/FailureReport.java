@@ -14,7 +14,6 @@ import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
@@ -123,11 +122,14 @@ public final class FailureReport {
         }
     }
 
-    /** Adds the run's settings, warnings and last notes. */
+    /** Adds the run's settings and notes. */
     public FailureReport details(Sim sim) {
 
         TracedRun.settings(sim).ifPresent(text -> with("Setup", text));
-        remarks.addAll(Warnings.ofRun(sim.warnings()));
+        sim.warnings().stream()
+                .limit(NOTES_SHOWN)
+                .forEach(note ->
+                        remarks.add("note: " + Abbreviation.middle(note.replaceAll("\\s*\\R\\s*", " "), 2 * WIDTH)));
         Simulator.of(sim).notes().stream()
                 .skip(Math.max(0, Simulator.of(sim).notes().size() - NOTES_SHOWN))
                 .forEach(note -> remarks.add("note: " + Abbreviation.middle(note, WIDTH)));

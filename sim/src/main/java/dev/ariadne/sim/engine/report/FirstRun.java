@@ -21,7 +21,7 @@ public final class FirstRun {
     private FirstRun() {}
 
     /**
-     * Returns a warning if the runs differ, and otherwise no lines.
+     * Returns a remark if the runs differ, and otherwise no lines.
      *
      * @param first the result of {@link Runner#warmUp}
      * @throws SimFailure if only the first run failed
@@ -30,7 +30,7 @@ public final class FirstRun {
         if (first == null || first.isSameRun(later) || later instanceof Hung) {
             return List.of();
         }
-        String subject = "warning: The first run of seed " + first.seed();
+        String subject = "note: The first run of seed " + first.seed();
         if (first instanceof Hung) {
             return List.of(subject + " exceeded hangSeconds, but a later run did not.");
         }

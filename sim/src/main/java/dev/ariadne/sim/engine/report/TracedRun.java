@@ -73,7 +73,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
                 (invariant + " " + runner.folder.test()).strip() + ", seed " + seed + setup,
                 chronicle);
         if (result instanceof Ended ended) {
-            page.withWarnings(ended.sim().warnings());
+            page.withNotes(ended.sim().warnings());
             page.withHistory(Simulator.of(ended.sim())
                     .attachments()
                     .getOrDefault(HISTORY_PAGE, () -> "")

@@ -157,6 +157,11 @@ public sealed interface RunResult {
         return this instanceof Passed;
     }
 
+    /** See {@link Simulator#hasReturned}. */
+    default boolean hasReturned() {
+        return this instanceof Ended run && Simulator.of(run.sim()).hasReturned();
+    }
+
     default void abortIfSkipped() {
         if (this instanceof Skipped run) {
             throw run.assumption();

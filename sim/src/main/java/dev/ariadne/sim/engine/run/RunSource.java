@@ -4,7 +4,6 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Proposes runs, and never performs one. Its choices must depend only on the results that it has received. */
 public interface RunSource {
@@ -18,7 +17,4 @@ public interface RunSource {
 
     /** Receives the results in the order in which the runs were chosen, including those of the search's other sources. */
     default void ended(RunSpec spec, RunResult run) {}
-
-    /** Forgets the chosen runs that match a condition, because they will have no result. */
-    default void cancel(Predicate<RunSpec> condition) {}
 }

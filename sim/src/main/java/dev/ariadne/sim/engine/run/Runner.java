@@ -1,12 +1,13 @@
 package dev.ariadne.sim.engine.run;
 
 import com.google.common.base.Strings;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.ReplayLine;
-import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.SavedEffects;
+import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,6 +38,9 @@ public abstract class Runner {
     public final Duration hang;
     private final Map<Thread, String> purposes = new ConcurrentHashMap<>();
 
+    /** Null if the runs end at their first observation. */
+    volatile @Nullable BiPredicate<Sim, Observation> stopCondition;
+
     /** @param hang the real time after which a run fails and ends the batch */
     protected Runner(OutputFolder folder, ReplayLine replay, Duration hang) {
         this.folder = folder;
@@ -45,6 +50,11 @@ public abstract class Runner {
 
     /** Performs a run on the current thread. Several threads may call this method at once. */
     protected abstract Ended play(RunSpec spec, Trace trace);
+
+    /** Selects the observation at which each later run ends. */
+    public void stopAt(@Nullable BiPredicate<Sim, Observation> condition) {
+        stopCondition = condition;
+    }
 
     /** Runs a plan, or the seed if the plan is null. */
     public RunResult run(long seed, @Nullable Plan plan) {
@@ -73,7 +83,7 @@ public abstract class Runner {
         return run.withInputs(seed, plan, trace.get());
     }
 
-    RunResult run(RunSpec only, Supplier<Trace> trace, Duration limit) {
+    public RunResult run(RunSpec only, Supplier<Trace> trace, Duration limit) {
         List<RunResult> runs = new ArrayList<>();
         new Search(this, RunSource.of(List.of(only)), limit, (spec, run) -> runs.add(run)).run(1, trace);
         return runs.get(0);
@@ -197,8 +207,4 @@ public abstract class Runner {
 
     /** Makes the next search begin with its warm-up, even if other runs have preceded it. That run affects which runs follow. */
     public void forgetWarmUp() {}
-
-    public TestRules rules() {
-        return TestRules.DEFAULT;
-    }
 }

@@ -7,14 +7,11 @@ import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -30,9 +27,6 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     /** Bounds the memory for a source with any number of runs. */
     private static final int CHOSEN_MAX = 1_024;
 
-    /** Bounds the repetitions of a run that meets ever more accepted findings. */
-    private static final int REVISIONS_MAX = 12;
-
     private final Runner runner;
     private final RunSource source;
     private final Duration hang;
@@ -45,7 +39,6 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     private boolean isOver;
     private BooleanSupplier hasTime = () -> true;
     private Function<RunResult, @Nullable Runnable> followUps = run -> null;
-    private BiFunction<RunSpec, RunResult, Optional<RunSpec>> revision = (spec, run) -> Optional.empty();
 
     /** @param listener receives each run before the source does, and returns false to end the search */
     public Search(Runner runner, RunSource source, Duration hang, BiPredicate<RunSpec, RunResult> listener) {
@@ -74,12 +67,6 @@ public final class Search implements ParallelRuns.Listener<Ended> {
         return this;
     }
 
-    /** Replaces a run with the one that a function returns for its result, if any. Any thread may call the function. */
-    public Search revising(BiFunction<RunSpec, RunResult, Optional<RunSpec>> function) {
-        revision = function;
-        return this;
-    }
-
     /** Starts runs only while a condition holds. Any thread may evaluate it. */
     public Search startingWhile(BooleanSupplier condition) {
         hasTime = condition;
@@ -99,31 +86,11 @@ public final class Search implements ParallelRuns.Listener<Ended> {
             ParallelRuns.run(
                     Long.MAX_VALUE,
                     index -> runner.withPurpose(
-                            purpose, () -> playAndRevise(Objects.requireNonNull(chosen.get(first + index)), traces)),
+                            purpose, () -> play(Objects.requireNonNull(chosen.get(first + index)), traces.get())),
                     threads,
                     hang,
                     this);
         }
-    }
-
-    private Ended playAndRevise(RunSpec original, Supplier<Trace> traces) {
-        RunSpec spec = original;
-        for (int revisions = 0; ; revisions++) {
-            Ended run = play(spec, traces.get());
-            Optional<RunSpec> revised = revision.apply(spec, run);
-            if (revised.isEmpty()
-                    || (mayOmit(revised.get(), spec, run) && (revisions >= REVISIONS_MAX || !wantsMoreRuns()))) {
-                return run;
-            }
-            spec = revised.get();
-            ParallelRuns.timeLimitRenewal().run();
-        }
-    }
-
-    /** Returns whether a revision only continues past an accepted failure. Any other revision may expose a new finding that the run already has. */
-    public static boolean mayOmit(RunSpec revised, RunSpec original, RunResult run) {
-        return !run.hasPassed()
-                && revised.known().rejected().equals(original.known().rejected());
     }
 
     private Ended play(RunSpec spec, Trace trace) {
@@ -166,12 +133,6 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     @Override
     public void hung(long index, Throwable where, @Nullable Ended late) {
         deliver(RunResult.hung(Objects.requireNonNull(chosen.get(delivered)), hang, where, late));
-        // A search continues only after a harsh run has hung. Each further one could take the whole limit too.
-        List<RunSpec> left = new ArrayList<>(new TreeMap<>(chosen).values());
-        left.removeIf(RunSpec::isHarsh);
-        source.cancel(RunSpec::isHarsh);
-        chosen.clear();
-        left.forEach(run -> chosen.put(delivered + chosen.size(), run));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.ariadne.sim.engine.run;
 
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.ReplayLine;
-import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.References;
@@ -57,7 +56,8 @@ public final class SeedRunner extends Runner {
         Simulation watched =
                 longSeeds.watching(sim -> runTest(sim, spec), purpose().isEmpty() ? purposeOf(spec) : purpose());
         EarlyReference early = earlyReference;
-        Sim sim = Simulator.play(early == null ? watched : early.watching(watched), spec, budget, trace, references);
+        Sim sim = Simulator.play(
+                early == null ? watched : early.watching(watched), spec, budget, trace, references, stopCondition);
         Simulator ended = Simulator.of(sim);
         boolean isOrdinary = spec.isOrdinary() && !ended.costs().hasLightLoad() && !ended.racesRequests();
         return RunResult.of(sim, isOrdinary ? null : Simulator.of(sim).plan());
@@ -185,10 +185,5 @@ public final class SeedRunner extends Runner {
             earlyReference = null;
             early.cancel();
         }
-    }
-
-    @Override
-    public TestRules rules() {
-        return test.rules();
     }
 }

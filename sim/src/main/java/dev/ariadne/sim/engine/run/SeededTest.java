@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.run;
 
-import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Simulation;
 import java.util.Optional;
 
@@ -13,10 +12,6 @@ public interface SeededTest extends Simulation {
     /** Returns whether a run that was not isolated has added a machine, so that the runs so far must be discarded. */
     default boolean needsIsolation() {
         return false;
-    }
-
-    default TestRules rules() {
-        return TestRules.DEFAULT;
     }
 
     /** Isolates all later runs. */

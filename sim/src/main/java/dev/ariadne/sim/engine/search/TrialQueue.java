@@ -136,7 +136,7 @@ final class TrialQueue {
                     .filter(trial -> best.needsRestart() && trial.needsRestart())
                     .forEach(series::add);
         }
-        // A restart would repair the leaks and the stuck threads that the other faults of its window have caused.
+        // A restart would repair the leaks  that the other faults of its window have caused.
         List<Phase> withRestarts = List.copyOf(series.phases());
         candidates.stream()
                 .filter(trial -> !trial.needsRestart()

@@ -21,8 +21,8 @@
  * <h2>From the annotation to a run</h2>
  *
  * {@code AnnotationFilter} replaces a {@code @SimTest} in JUnit's tree, and {@code SeedBatch} selects the sources from its options. The
- * {@code Scheduler} shares the budget among them by their weights and their counted work. {@code RunModifier} then adds the variations, the
- * race detector and the known findings to a chosen run, whatever its source. The scheduler chooses each run a fixed number of runs ahead, and
+ * {@code Scheduler} shares the budget among them by their weights and their counted work. {@code RunModifier} then adds the variations and the
+ * race detector to a chosen run, whatever its source. The scheduler chooses each run a fixed number of runs ahead, and
  * {@code Search} reports the results in order, so the search is the same for any number of threads. Each run executes the test method with a new
  * {@code Sim}, and records the faults that began in a {@code Plan}, which replays it. Every result goes to {@code Findings}.
  *

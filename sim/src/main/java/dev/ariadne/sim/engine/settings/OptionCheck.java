@@ -113,6 +113,7 @@ public final class OptionCheck {
         return Stream.of(SimOption.values())
                 .filter(option -> option != SimOption.ALL && !kind.scopes.contains(option.scope))
                 .filter(option -> !(kind == TestKind.EXISTING && OF_VARIED_RUNS.contains(option)))
+                .filter(option -> !(kind == TestKind.ON_MACHINE && option == SimOption.ACCEPT))
                 .filter(option -> !(runsExistingTests && option.scope == Scope.EXISTING_TESTS))
                 .filter(option -> options.get(option).isPresent())
                 .map(option -> option + " has no effect on the tests that run with " + kind.label + ". It applies to "

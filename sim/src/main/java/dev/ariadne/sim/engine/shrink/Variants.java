@@ -8,7 +8,6 @@ import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.Fingerprint;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Chronicle;
@@ -105,9 +104,7 @@ public final class Variants {
 
     /** Returns whether a variant has reached its end without the failure. A finding that the batch reports separately does not count. */
     static boolean passes(Ended variant, Ended failed) {
-        return variant.hasPassed()
-                || (!variant.failsLike(failed)
-                        && Simulator.of(variant.sim()).alarms().verdict().hasOnlyKnownFindings());
+        return variant.hasPassed() || (!variant.failsLike(failed) && variant.hasReturned());
     }
 
     /** See {@link Reruns#failsWithOtherChoicesAfter}. */

@@ -3,17 +3,18 @@ package dev.ariadne.sim.workload.checks;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.check.Wording;
+import dev.ariadne.sim.machine.DeadThreads;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Resources;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Usage;
-import dev.ariadne.sim.socket.Repetitions;
 import dev.ariadne.sim.workload.load.Call;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.LoadCheck;
 import dev.ariadne.sim.workload.load.Reference;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,6 @@ public final class Aftermath implements LoadCheck {
     /** A collection must have reached a new maximum in this many samples. Data that a restart loads arrives at once. */
     private static final int RISES_MIN = 4;
 
-    private static final int BACKLOG_MIN = 20;
-    private static final int BACKLOG_FACTOR = 5;
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final String OPERATIONS = "operations";
 
@@ -50,14 +49,16 @@ public final class Aftermath implements LoadCheck {
     private final Leftovers leftovers;
     private long nextSample;
 
+    /** Only a test with a workload has a reference run. */
+    private boolean hasReference;
+
     /** The size of one collection in one process. */
     private static final class History {
-        final Machine machine;
+
         Usage peak;
         int rises;
 
-        History(Machine machine, Usage first) {
-            this.machine = machine;
+        History(Usage first) {
             peak = first;
         }
     }
@@ -78,8 +79,7 @@ public final class Aftermath implements LoadCheck {
         nextSample = harness.world().now() + SAMPLE_NANOS;
         for (Machine machine : harness.machines()) {
             Resources.collections(machine).forEach(usage -> {
-                History history =
-                        collections.computeIfAbsent(keyOf(machine, usage), any -> new History(machine, usage));
+                History history = collections.computeIfAbsent(keyOf(machine, usage), any -> new History(usage));
                 if (usage.amount() > history.peak.amount()) {
                     history.peak = usage;
                     history.rises++;
@@ -100,7 +100,7 @@ public final class Aftermath implements LoadCheck {
     private Stream<Usage> candidates(Machine machine) {
         if (harness.isUndisturbed()
                 || harness.schedule().dense().isPresent()
-                || harness.alarms().isAccepted(GenericCheck.GROWTH)) {
+                || !harness.alarms().settings.isOn(GenericCheck.GROWTH)) {
             return Stream.empty();
         }
         return Stream.concat(
@@ -112,24 +112,6 @@ public final class Aftermath implements LoadCheck {
 
     private static boolean hasGrown(@Nullable History history) {
         return history != null && history.rises >= RISES_MIN && history.peak.kind() == Usage.Kind.ELEMENTS;
-    }
-
-    private Stream<History> backlogs() {
-        return collections.values().stream()
-                .filter(history -> hasGrown(history) && (history.peak.amount() >= BACKLOG_MIN || isSpared(history)))
-                .filter(any ->
-                        !harness.isUndisturbed() && harness.schedule().dense().isEmpty());
-    }
-
-    /** Returns whether only a presumed limit keeps a collection from being a {@linkplain #candidates candidate}. */
-    private boolean isSpared(History history) {
-        return Resources.collectionsWithUntestedLimit(history.machine)
-                .anyMatch(usage -> usage.amount() >= SURPLUS_MIN
-                        && history.equals(collections.get(keyOf(history.machine, usage))));
-    }
-
-    boolean hasCandidates() {
-        return candidates().findAny().isPresent() || backlogs().findAny().isPresent();
     }
 
     /** Returns whether a process has far more of a resource than it ever has without faults. */
@@ -153,7 +135,11 @@ public final class Aftermath implements LoadCheck {
     }
 
     private static String measurementOf(Usage usage) {
-        return "usage" + Integer.toHexString((usage.kind() + usage.name()).hashCode());
+        return measurementOf(usage.kind(), usage.name());
+    }
+
+    private static String measurementOf(Usage.Kind kind, String name) {
+        return "usage" + Integer.toHexString((kind + name).hashCode());
     }
 
     /** Records the current amounts in the reference run. */
@@ -184,27 +170,7 @@ public final class Aftermath implements LoadCheck {
                         .filter(this::isSurplus)
                         .forEach(usage -> leftovers.add(machine, usage, surplusMin(usage)));
             }
-            listBacklogs();
         }
-    }
-
-    /** The program may limit a collection to a size that no outage of a test reaches, so a backlog is only a question. */
-    void listBacklogs() {
-        backlogs()
-                .filter(history -> isSurplus(history.peak) && (isLarge(history.peak) || isSpared(history)))
-                .forEach(
-                        history -> harness.alarms()
-                                .report(
-                                        Observation.question(
-                                                GenericCheck.DOUBTFUL_GROWTH,
-                                                history.peak.name(),
-                                                history.peak.text() + " during the faults, but at most "
-                                                        + usualAmount(history.peak)
-                                                        + " without them.\nThat is harmless if the collection has a limit, and a bug if a long outage can fill the heap.")));
-    }
-
-    private boolean isLarge(Usage peak) {
-        return peak.amount() >= Math.max(BACKLOG_MIN, BACKLOG_FACTOR * usualAmount(peak));
     }
 
     /** Compares the open files of an idle process. A single further file is a leak. */
@@ -225,38 +191,36 @@ public final class Aftermath implements LoadCheck {
             String detail = machine.name() + " has " + open + " open files when it is idle, but "
                     + reference.get(files).orElseThrow() + " without faults. It has not closed "
                     + Resources.list(leaked) + ".";
-            harness.alarms().report(Observation.certain(GenericCheck.LEAK, detail, Resources.evidenceOf(leaked)));
+            harness.alarms()
+                    .raise(GenericCheck.LEAK, Resources.evidenceOf(leaked).attachTo(new Alarm(detail)));
         }
-    }
-
-    /** Returns whether the reference run has inspected a machine. */
-    boolean hasReferenceFor(Machine machine) {
-        return harness.reference().get("machine" + machine.id() + ".open-files").isPresent();
     }
 
     /**
      * Waits for the leftovers of processes that the run is about to restart. The test can notice this wait, for example because its own data expires,
-     * so the wait takes place only if the run would otherwise fail.
+     * but the run would otherwise fail.
      */
     public void beforeRestart(List<Machine> restarted, List<Load> loads) {
-        if (leftovers.areOnAnyOf(restarted) && harness.alarms().fails(GenericCheck.GROWTH)) {
+        if (leftovers.areOnAnyOf(restarted)) {
             leftovers.awaitExpiry(loads);
         }
     }
 
     /** Must be called once when the test has reached its end, because all loads share this check. */
     public void report(List<Load> loads) {
-        if (!harness.alarms().isWatching()) {
-            return;
-        }
+        hasReference = !loads.isEmpty();
         List<Usage> activities = harness.machines().stream()
                 .flatMap(machine -> Resources.activities(machine, earliestSuspectTime()))
                 .toList();
         if (harness.reference().isBeingMeasured()) {
             activities.forEach(this::measure);
-        } else if (!harness.isUndisturbed()) {
+        } else {
+            harness.machines().stream()
+                    .flatMap(Resources::deadThreads)
+                    .filter(this::isLoss)
+                    .forEach(death -> harness.alarms().raise(GenericCheck.DEAD_THREAD, death.alarm()));
             activities.forEach(this::compareActivity);
-            if (leftovers.canExpire() && !harness.alarms().isAccepted(GenericCheck.GROWTH)) {
+            if (leftovers.canExpire()) {
                 harness.runUnchecked(() -> {
                     leftovers.awaitExpiry(loads);
                     leftovers.provokeExpiry(loads);
@@ -274,24 +238,42 @@ public final class Aftermath implements LoadCheck {
 
     /** Without a reference run, only its time can show that no fault has ended a task. */
     private long earliestSuspectTime() {
-        return harness.alarms().hasWorkload()
+        return hasReference
                         || harness.hasUnlistedFaults()
                         || harness.faults().begun().isEmpty()
                 ? 0
                 : harness.faults().begun().get(0).time();
     }
 
-    /** Only a test with a workload has a reference run. A task that throws in that run too may do so on purpose. */
+    /** Returns whether the program would still have a dead thread without the faults. An I/O error or an interrupt may be its way to stop a thread. */
+    private boolean isLoss(DeadThreads.Death death) {
+        if (death.isProgrammingError() || !harness.alarms().settings.isOn(GenericCheck.DEAD_THREAD)) {
+            return death.isProgrammingError();
+        } else if (harness.isUndisturbed() || death.nanos() < earliestSuspectTime()) {
+            Throwable root = Wording.rootOf(death.alarm());
+            return !(root instanceof IOException || root instanceof InterruptedException);
+        }
+        return !hasReference
+                || harness.reference()
+                        .get(measurementOf(Usage.Kind.THREADS, death.name()))
+                        .isPresent();
+    }
+
+    /** A task that throws in the reference run too may do so on purpose. */
     private void compareActivity(Usage usage) {
-        boolean hasReference = harness.alarms().hasWorkload();
-        if (usage.kind() == Usage.Kind.ENDED_TASKS) {
-            if (!harness.alarms().isAccepted(GenericCheck.DEAD_TASK) && (!hasReference || usualAmount(usage) == 0)) {
+        if (usage.isProgrammingError()) {
+            Alarm alarm = alarmOf(usage, "").formerly(GenericCheck.PROGRAMMING_ERROR.title, alarmOf(usage, ""));
+            harness.alarms().raise(GenericCheck.DEAD_TASK, alarm);
+        } else if (harness.isUndisturbed()) {
+            return;
+        } else if (usage.kind() == Usage.Kind.ENDED_TASKS) {
+            if (harness.alarms().settings.isOn(GenericCheck.DEAD_TASK) && (!hasReference || usualAmount(usage) == 0)) {
                 raise(GenericCheck.DEAD_TASK, usage, "");
             }
-        } else if (usage.amount() >= Repetitions.STORM
+        } else if (!usage.target().isEmpty()
                 && hasReference
                 && harness.schedule().dense().isEmpty()
-                && !harness.alarms().isAccepted(GenericCheck.RETRY_STORM)
+                && harness.alarms().settings.isOn(GenericCheck.RETRY_STORM)
                 && harness.reference().get(measurementOf(usage)).isPresent()
                 && usage.amount() > 10 * usualAmount(usage)) {
             raise(
@@ -303,6 +285,10 @@ public final class Aftermath implements LoadCheck {
     }
 
     private void raise(GenericCheck check, Usage usage, String comparison) {
+        harness.alarms().raise(check, alarmOf(usage, comparison));
+    }
+
+    private static Alarm alarmOf(Usage usage, String comparison) {
         Alarm alarm =
                 new Alarm(usage.text() + comparison, usage.stack().toArray(StackTraceElement[]::new), usage.cause());
         if (usage.cause() == null) {
@@ -312,8 +298,6 @@ public final class Aftermath implements LoadCheck {
             alarm = Evidence.of(Evidence.Kind.REQUEST, usage.name() + " to " + Resources.withoutNumbers(usage.target()))
                     .attachTo(alarm);
         }
-        Observation.Certainty certainty =
-                usage.isDoubtful() ? Observation.Certainty.DOUBTFUL : Observation.Certainty.INDEPENDENT;
-        harness.alarms().report(new Observation.OfCheck(check, alarm, certainty));
+        return alarm;
     }
 }

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.network.Latency;
@@ -54,9 +54,9 @@ public final class CapacityProbe {
         long usable = new CapacityProbe(load, harness).count(usual, TIME);
         if (usable < usual) {
             harness.alarms()
-                    .report(Observation.certain(
+                    .raise(
                             GenericCheck.CAPACITY,
-                            "With " + THREADS + " concurrent operations, " + load.name() + " has "
+                            new Alarm("With " + THREADS + " concurrent operations, " + load.name() + " has "
                                     + (usable == 1 ? "only 1 of its" : Long.toString(usable))
                                     + " connections in use, but " + usual + " without faults. Its pool has lost "
                                     + (usual - usable) + " of its slots."));

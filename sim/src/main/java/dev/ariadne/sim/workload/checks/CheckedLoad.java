@@ -5,9 +5,8 @@ import static com.google.common.base.Preconditions.checkState;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
-import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Difference;
 import dev.ariadne.sim.effects.EffectsCheck;
@@ -17,7 +16,6 @@ import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Settings;
 import dev.ariadne.sim.effects.SetupCheck;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.thread.SimThread;
@@ -228,7 +226,7 @@ public final class CheckedLoad {
         for (Machine server : load.harness().unobservedServersOf(load.machine())) {
             gaps.add("any data on " + server.name() + reason);
         }
-        gaps.forEach(gap -> Services.tolerate(load.machine(), new Tolerated(Tolerated.Kind.UNOBSERVED_DATA, gap, gap)));
+        gaps.forEach(gap -> load.harness().alarms().remarks.add(new Gap(Gap.Kind.UNOBSERVED_DATA, gap)));
     }
 
     private void report(Difference difference) {
@@ -238,9 +236,7 @@ public final class CheckedLoad {
         if (former != null) {
             alarm.formerly(former.title(), alarmOf(difference, former.step(), former.evidence()));
         }
-        load.harness()
-                .alarms()
-                .report(new Observation.OfCheck(GenericCheck.WRONG_DATA, alarm, Observation.Certainty.INDEPENDENT));
+        load.harness().alarms().raise(GenericCheck.WRONG_DATA, alarm);
     }
 
     private Alarm alarmOf(Difference difference, int step, Evidence evidence) {

@@ -1,8 +1,6 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultReach;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -32,9 +30,6 @@ final class ErrorRule implements LoadCheck {
 
     /** Whether holds have made an operation time out. That can break a connection, like any other fault. */
     private boolean hasForcedTimeout;
-
-    /** The first failure that preceded all faults of a run at the usual pace. */
-    private @Nullable Failure unprovoked;
 
     /** The failures long after the last fault. They are findings only if the load recovers. */
     private final List<Failure> lateFailures = new ArrayList<>();
@@ -66,11 +61,7 @@ final class ErrorRule implements LoadCheck {
         if (!needsCause) {
             return;
         }
-        if (unprovoked == null
-                && harness.isUndisturbed()
-                && harness.schedule().dense().isEmpty()) {
-            unprovoked = failure;
-        }
+
         hasForcedTimeout |= held.hasForcedTimeoutSince(call.start());
         long recoveryNanos = Math.max(
                 Recovery.LIMIT.toNanos(), load.settings().recoveryLimit().toNanos());
@@ -103,10 +94,8 @@ final class ErrorRule implements LoadCheck {
         if (load.isBroken()) {
             return;
         }
-        Optional<Excused> unrelated = firstUnreached(harness.machines());
-        if (unrelated.isEmpty()) {
-            firstUnreached(List.of()).ifPresent(each -> listFailureWithSharedVariable(each.failure));
-        }
+        Optional<Excused> unrelated = firstUnreached();
+
         if (unrelated.isPresent()) {
             unexplained(
                     unrelated.get().failure,
@@ -120,32 +109,22 @@ final class ErrorRule implements LoadCheck {
         }
     }
 
-    /** Returns the first failure that none of its faults can reach through messages, or through the variables of the given machines. */
-    private Optional<Excused> firstUnreached(List<Machine> sharing) {
+    /** Returns the first failure that none of its faults can reach through messages, or through shared variables. */
+    private Optional<Excused> firstUnreached() {
         if (afterFaults.isEmpty()) {
             return Optional.empty();
         }
-        FaultReach reach = new FaultReach(harness.network(), load.machine(), sharing);
+        FaultReach reach = new FaultReach(harness.network(), load.machine(), harness.machines());
         return afterFaults.stream()
                 .filter(each -> each.faults.stream().noneMatch(reach::includes))
                 .findFirst();
     }
 
-    /** The clients may only write the variable, as in a list of results. The fault would then not explain the failure. */
-    private void listFailureWithSharedVariable(Failure failure) {
-        harness.alarms()
-                .report(Observation.question(
-                        GenericCheck.DOUBTFUL_ERROR,
-                        "shared variable of " + load.name(),
-                        "A fault can explain the failure of " + failure.id()
-                                + " only through a variable that two clients share: " + failure.text()
-                                + "\nThat is harmless if the clients read that variable, and a bug otherwise."));
-    }
-
     private void unexplained(Failure failure, String reason) {
-        LoadAlarms.suspect(
+        LoadAlarms.raiseAt(
                 harness,
                 failure,
+                GenericCheck.FAILURE_WITHOUT_FAULT,
                 "The operation " + failure.id() + " failed with " + failure.text() + "\n" + reason
                         + LoadAlarms.DECLARE);
     }
@@ -161,22 +140,5 @@ final class ErrorRule implements LoadCheck {
                 .filter(begun ->
                         begun.end() >= time || FaultVariants.isPermanent(FaultVariants.immediate(begun.fault())))
                 .map(begun -> begun.fault());
-    }
-
-    /** A failure that depends on the schedule is certain enough to fail a test that is not strict. */
-    @Override
-    public void faultsEnded() {
-        Failure failure = unprovoked;
-        if (failure != null
-                && harness.alarms().fails(GenericCheck.FAILURE_WITHOUT_FAULT)
-                && Recovery.usualPerMille(load, harness).orElse(0) == 1_000) {
-            LoadAlarms.raiseAt(
-                    harness,
-                    failure,
-                    GenericCheck.FAILURE_WITHOUT_FAULT,
-                    "The operation " + failure.id() + " failed at " + Quantities.seconds(failure.at())
-                            + ", before any fault, with " + failure.text()
-                            + "\nNo operation fails in the reference run, whose threads are not held.");
-        }
     }
 }

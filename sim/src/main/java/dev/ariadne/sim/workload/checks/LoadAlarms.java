@@ -1,7 +1,6 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.thread.AwaitedTasks;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.load.Call;
@@ -19,18 +18,11 @@ final class LoadAlarms {
         String detail =
                 "The operation " + call.id() + " in thread " + call.thread().name() + " " + predicate;
         AwaitedTasks tasks = call.thread().awaitedTasks;
-        harness.alarms().report(Observation.certain(check, detail + tasks.describe(), tasks.decisiveStack(), null));
+        harness.alarms().raise(check, detail + tasks.describe(), tasks.decisiveStack(), null);
     }
 
     /** Raises an alarm whose evidence is the exception of a failed operation. */
     static void raiseAt(Harness harness, Failure failure, GenericCheck check, String detail) {
-        harness.alarms().report(Observation.certain(check, detail, Stacks.of(failure.thrown()), failure.thrown()));
-    }
-
-    /** Reports a failure that no fault explains, but that a correct program can have too. */
-    static void suspect(Harness harness, Failure failure, String detail) {
-        harness.alarms()
-                .report(Observation.doubtful(
-                        GenericCheck.FAILURE_WITHOUT_FAULT, detail, Stacks.of(failure.thrown()), failure.thrown()));
+        harness.alarms().raise(check, detail, Stacks.of(failure.thrown()), failure.thrown());
     }
 }

@@ -7,8 +7,7 @@ import java.util.function.Function;
 /** The checks that watch every load. They receive each event in this order, and the first alarm of a run is its failure, so add a new check at the end. */
 public enum LoadChecks {
     TIME_LIMIT(TimeLimitCheck::of),
-    ERROR_RULE(ErrorRule::new),
-    TRAFFIC(TrafficCheck::new);
+    ERROR_RULE(ErrorRule::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // the factories have no state
     private final Function<Load, LoadCheck> factory;

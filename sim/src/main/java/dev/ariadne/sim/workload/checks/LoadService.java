@@ -1,7 +1,6 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.effects.Disturbance;
 import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Operation.Attempt;
@@ -138,8 +137,8 @@ final class LoadService implements Service {
             return Optional.empty();
         } catch (AssertionError e) {
             boolean counts = SimThread.simulate(() -> countsAssertion.test(operation));
-            if (counts && load.isTestAssertion(e) && !RunningProcess.stepsOver(e)) {
-                throw e;
+            if (counts && load.isTestAssertion(e)) {
+                RunningProcess.assertionFailed(e);
             }
             return Optional.of(e.toString());
         } catch (Exception e) {
@@ -258,11 +257,11 @@ final class LoadService implements Service {
         };
         if (!harness.poll(Recovery.ENDLESS, haveEnded)) {
             harness.alarms()
-                    .report(Observation.fatal(
+                    .raiseFatal(
                             GenericCheck.UNFINISHED_OPERATION,
                             "A retried or racing operation of " + load.name() + " has been running for "
                                     + Recovery.ENDLESS.toMinutes() + " minutes without faults.\n"
-                                    + Services.state(load.machine())));
+                                    + Services.state(load.machine()));
         }
     }
 

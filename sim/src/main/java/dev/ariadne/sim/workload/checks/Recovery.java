@@ -1,7 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.text.Quantities;
@@ -43,14 +43,8 @@ public final class Recovery {
     /** Operations that ended longer than this before the limit say too little about the state at the limit. */
     private static final long STALE = TimeUnit.SECONDS.toNanos(20);
 
-    /** A test says little about a service that rejects nearly everything, even if it has declared the exception. */
-    private static final long FEW_PER_MILLE = 100;
-
     private static final String SUCCESSES = "successes-per-mille";
     private static final String LONGEST = "longest-millis";
-
-    private static final String LOWER_LOAD =
-            "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.";
 
     private final Load load;
     private final Harness harness;
@@ -184,22 +178,16 @@ public final class Recovery {
         if (load.isBroken()) {
             return;
         } else if (isComplete) {
-            if (failure != null && load.ids().acknowledged().isEmpty()) {
-                harness.operationNeverSucceeds();
-                LoadAlarms.raiseAt(
-                        harness,
-                        failure,
-                        GenericCheck.RECOVERY,
-                        "No operation of " + load.name() + " succeeds, even without faults. The last one failed with "
-                                + failure.text());
-            } else if (failure != null
-                    && usualPerMille() < (load.settings().expected().isEmpty() ? 1_000 : FEW_PER_MILLE)) {
-                failsWithoutFaults(failure, usualPerMille());
+            // The faults have explained the failures of this run, but not those of the reference run.
+            if (failure != null && load.settings().expected().isEmpty() && usualPerMille() < 1_000) {
+                String detail = "Only " + usualPerMille() / 10 + "% of the operations of " + load.name()
+                        + " succeed without faults. One failed with " + failure.text() + LoadAlarms.DECLARE;
+                LoadAlarms.raiseAt(harness, failure, GenericCheck.FAILURE_WITHOUT_FAULT, detail);
             }
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
             raiseEndless(load, oldest.get(), since);
         } else {
-            if (harness.alarms().fails(GenericCheck.RECOVERY)) {
+            if (harness.alarms().settings.isOn(GenericCheck.RECOVERY)) {
                 load.markBroken();
             }
             Share recent = recent();
@@ -211,7 +199,7 @@ public final class Recovery {
                     + describeSilence();
             String crashLoops = Services.crashLoops(harness.machines());
             if (!crashLoops.isEmpty()) {
-                harness.alarms().report(Observation.fatal(GenericCheck.RECOVERY, detail + crashLoops));
+                harness.alarms().raiseFatal(GenericCheck.RECOVERY, detail + crashLoops);
             } else if (failure != null && failure.at() >= recentStart()) {
                 LoadAlarms.raiseAt(
                         harness,
@@ -219,20 +207,18 @@ public final class Recovery {
                         GenericCheck.RECOVERY,
                         detail + "\n" + failure.id() + " failed with " + failure.text());
             } else {
-                harness.alarms().report(Observation.certain(GenericCheck.RECOVERY, detail));
+                harness.alarms().raise(GenericCheck.RECOVERY, new Alarm(detail));
             }
         }
     }
 
-    /** Reports the failures that the recovery has accepted because the reference run has some too. */
-    private void failsWithoutFaults(Failure failure, long successesPerMille) {
-        boolean isDeclared = !load.settings().expected().isEmpty();
-        LoadAlarms.suspect(
-                harness,
-                failure,
-                "Only " + successesPerMille / 10 + "% of the operations of " + load.name()
-                        + " succeed without faults" + (isDeclared ? ", so the test checks little" : "")
-                        + ". One failed with " + failure.text() + (isDeclared ? LOWER_LOAD : LoadAlarms.DECLARE));
+    /** Returns the rate with which the load has recovered. That is the rate of the reference run, unless all recent operations have succeeded. */
+    public SuccessRate successRate() {
+        return new SuccessRate(
+                load.name(),
+                usualPerMille(),
+                1,
+                harness.alarms().settings.isOn(GenericCheck.RECOVERY) ? load.lastFailure() : null);
     }
 
     private String describeSilence() {

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.workload.load.Failure;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Looks for lasting effects of the faults that {@link Recovery} accepts: occasional failures, and operations that are moderately slow. Further
- * operations cost CPU time in every run, so they run only if the test requests them. Times are nanoseconds.
+ * operations cost CPU time, so they run only if the test requests them, or if the load is still slow. Times are nanoseconds.
  */
 public final class RecoveryConfirmation {
     /** A correct pool may fail once for each stale connection, so one bad series proves nothing. */
@@ -39,15 +39,17 @@ public final class RecoveryConfirmation {
         this.start = start;
     }
 
-    /** Runs the series of operations that the test has requested, if any. */
+    /** Runs further series of operations if they are necessary. */
     public void runSeries() {
-        if (operations == 0) {
+        Optional<String> firstSlowness = harness.isUndisturbed() ? Optional.empty() : slowness();
+        if (operations == 0 && firstSlowness.isEmpty()) {
             return;
         }
+        int length = operations == 0 ? ENOUGH_OPERATIONS : operations;
         load.resume();
         for (int series = 0; series < SERIES_MAX; series++) {
             start = harness.world().now();
-            while (share().all() < operations && isAdvancing()) {
+            while (share().all() < length && isAdvancing()) {
                 harness.poll(load.settings().interval(), () -> false);
             }
             if (succeedsAsUsual() && slowness().isEmpty()) {
@@ -65,25 +67,20 @@ public final class RecoveryConfirmation {
                     detail + "Only " + share().successes() + " of the last " + share().all() + " succeeded.\n"
                             + failure.id() + " failed with " + failure.text());
         } else {
+            Alarm former = new Alarm("The workload " + load.name() + " is still slow after the faults. ");
             harness.alarms()
-                    .report(Observation.certain(
-                            GenericCheck.RECOVERY, detail + slowness().orElse("")));
+                    .raise(
+                            GenericCheck.RECOVERY,
+                            new Alarm(detail + slowness().orElse("")).formerly(GenericCheck.RECOVERY.title, former));
         }
     }
 
-    /** Reports the doubts that remain if the test has requested no series. The last operations must have ended. */
-    public void reportDoubts() {
+    /** Lists a recovery with few operations as a gap. The last operations must have ended. */
+    public void reportGap() {
         if (operations > 0 || harness.isUndisturbed()) {
             return;
         }
-        slowness()
-                .ifPresent(text -> harness.alarms()
-                        .report(Observation.doubtful(
-                                GenericCheck.RECOVERY,
-                                "The workload " + load.name() + " is still slow after the faults. " + text
-                                        + "\nIf it needs more time, add Workload.confirmingRecovery.",
-                                new StackTraceElement[0],
-                                null)));
+
         boolean isReopened = load.settings().isEmbedded() && load.settings().reopens();
         if (load.lastFailure() != null && !isReopened && share().all() < ENOUGH_OPERATIONS) {
             load.reportGap(
@@ -114,8 +111,7 @@ public final class RecoveryConfirmation {
     private Optional<String> slowness() {
         LongSummaryStatistics durations = load.outcomes().durationsSince(start);
         long fastestMillis = TimeUnit.NANOSECONDS.toMillis(durations.getMin());
-        // The first operation of each thread may have to reconnect.
-        if (durations.getCount() <= load.settings().threads() || fastestMillis < SLOW_MILLIS) {
+        if (durations.getCount() == 0 || fastestMillis < SLOW_MILLIS) {
             return Optional.empty();
         }
         return Recovery.usualLongestMillis(load, harness).stream()

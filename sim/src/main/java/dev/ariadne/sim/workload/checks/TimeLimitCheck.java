@@ -1,7 +1,6 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.load.Call;
 import dev.ariadne.sim.workload.load.Harness;
@@ -70,11 +69,11 @@ final class TimeLimitCheck implements LoadCheck {
         boolean isReported = overdue.remove(call.id());
         if (!isReported && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
             harness.alarms()
-                    .report(Observation.doubtful(
+                    .raise(
                             GenericCheck.TIME_LIMIT,
                             "The operation " + call.id() + " ended after " + describeExcess(call),
                             thrown == null ? new StackTraceElement[0] : Stacks.of(thrown),
-                            thrown));
+                            thrown);
         }
     }
 

@@ -8,8 +8,7 @@
  * for the whole test. Most tests need that run only for the idle inspection. The reference run is seed 1 without generated faults, holds or spurious
  * wake-ups, and a plan stores the measurements that its own run has used.
  *
- * <p>A check that could fail a correct program only warns, and so does an uncertain case of any other check. For example, a programming error
- * fails the run if it escapes an operation, but only warns if the program logs or drops it.
+ * <p>A check that could fail a correct program is optional, and so is off by default.
  */
 @Internal
 @NullMarked

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.workload.http;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
@@ -86,26 +85,18 @@ final class FinalRequests {
     private void reportErrors(String event, List<IOException> errors) {
         List<IOException> unexpected =
                 errors.stream().filter(error -> !load.settings().expects(error)).toList();
-        if (unexpected.isEmpty()) {
+        if (unexpected.size() <= EXPLAINED_ERRORS_MAX) {
             return;
         }
         IOException last = unexpected.get(unexpected.size() - 1);
         String detail = "The final check of " + load.name() + " had to repeat " + unexpected.size()
                 + " of its requests after " + event + ". One failed with " + last;
-        if (unexpected.size() > EXPLAINED_ERRORS_MAX) {
-            harness.alarms()
-                    .report(Observation.doubtful(
-                            GenericCheck.FAILURE_WITHOUT_FAULT,
-                            detail + "\nOther requests had already succeeded, and no fault was active.",
-                            Stacks.of(last),
-                            last));
-        } else {
-            harness.alarms()
-                    .report(Observation.question(
-                            GenericCheck.DOUBTFUL_ERROR,
-                            "final check of " + load.name(),
-                            detail + "\nThat is harmless if your clients retry such a request, and a bug otherwise."));
-        }
+        harness.alarms()
+                .raise(
+                        GenericCheck.FAILURE_WITHOUT_FAULT,
+                        detail + "\nOther requests had already succeeded, and no fault was active.",
+                        Stacks.of(last),
+                        last);
     }
 
     private void check(FinalCheck check) {
@@ -128,14 +119,11 @@ final class FinalRequests {
             String detail = "The workload " + load.name() + " could not check its writes after " + event
                     + ". A request kept failing for " + limit.toSeconds() + " s, last with " + e;
             if (!load.isBroken()) {
-                SimThread.simulate(() ->
-                        harness.alarms().report(Observation.certain(GenericCheck.RECOVERY, detail, Stacks.of(e), e)));
+                SimThread.simulate(() -> harness.alarms().raise(GenericCheck.RECOVERY, detail, Stacks.of(e), e));
             }
         } catch (AssertionError e) {
             hasFailed = true;
-            if (!RunningProcess.stepsOver(e)) {
-                throw e;
-            }
+            RunningProcess.assertionFailed(e);
         } finally {
             isRunning = false;
         }

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.workload.http;
 
 import static com.google.common.base.Preconditions.checkState;
-import static dev.ariadne.sim.workload.http.SharedSession.warn;
+import static dev.ariadne.sim.workload.http.SharedSession.notChecked;
 
 import dev.ariadne.sim.check.Direction;
 import dev.ariadne.sim.check.Evidence;
@@ -271,7 +271,7 @@ public final class ScriptRunner {
                 && response.body().isEmpty()
                 && request.checks.isEmpty()
                 && mustExist(request, progress)) {
-            warn(
+            notChecked(
                     request
                             + " returned 200 with an empty body after an acknowledged write. Check the body with expect, or allow any body with expect(\"\").");
         }

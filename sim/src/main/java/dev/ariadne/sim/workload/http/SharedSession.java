@@ -70,8 +70,8 @@ final class SharedSession {
         return context.now() - firstNoticeAt <= context.patience().toNanos();
     }
 
-    static void warn(String text) {
-        SimThread.simulate(() -> RunningProcess.currentThread().owner().warn(text));
+    static void notChecked(String text) {
+        SimThread.simulate(() -> RunningProcess.currentThread().owner().notChecked(text));
     }
 
     /** Sends the shared requests, and throws an assertion if one fails. */

@@ -88,9 +88,6 @@ public interface Harness {
     /** Must be called when an operation has succeeded. */
     void operationSucceeded();
 
-    /** Must be called when a workload has had no success, and has none in the reference run either. */
-    void operationNeverSucceeds();
-
     /** Returns the simulated time that remains in the budget of the run. */
     long nanosLeft();
 

@@ -57,9 +57,7 @@ final class LightLoad implements Pace {
 
     @Override
     public void awaitTurn(Load.Worker worker) {
-        if (worker.failingSince >= 0 && worker.failingSince < worker.lastStart) {
-            SimThread.simulate(() -> postponeRetry(worker));
-        }
+
         int pair = SimThread.simulate(() -> load.workers.indexOf(worker)) / 2;
         long period = period();
         long atLeast = load.intervalOf(worker) - load.settings().interval().toNanos();
@@ -67,20 +65,6 @@ final class LightLoad implements Pace {
             load.await(atLeast + period - Math.floorMod(load.now() + atLeast - load.startedAt - pair * turn, period));
             atLeast = 0;
         } while (SimThread.simulate(this::omitsTurn));
-    }
-
-    /**
-     * Frees a thread whose operation keeps failing. A bug that blocks single operations permanently would otherwise soon occupy all threads, and so
-     * end every series of faults. This changes the order of the operations, so it happens only if the test has already failed.
-     */
-    private void postponeRetry(Load.Worker worker) {
-        if (worker.retriedId != null
-                && load.settings().threads() > 1
-                && harness.faultsAreActive()
-                && harness.alarms().knowsFindings()) {
-            load.postponed.add(worker.retriedId);
-            worker.retriedId = null;
-        }
     }
 
     /** Returns whether to omit the current turn. An outage of the usual length gets only its last turn, by which the most timeouts have expired. A window that is open beyond its usual end, and only waits for a rare step, gets few turns. */

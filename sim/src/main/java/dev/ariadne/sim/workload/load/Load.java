@@ -1,6 +1,6 @@
 package dev.ariadne.sim.workload.load;
 
-import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
@@ -66,9 +66,6 @@ public final class Load {
     private Pace usualPace = new Pace.Steady(this);
 
     private Pace pace = usualPace;
-
-    /** The operations whose retries wait until the faults have ended. */
-    final Queue<String> postponed = new ArrayDeque<>();
 
     /** The progress of one thread. */
     static final class Worker {
@@ -157,12 +154,6 @@ public final class Load {
         return harness.world().now();
     }
 
-    public long sentBytes() {
-        return RunningProcess.of(machine())
-                .map(process -> process.sockets().sentBytes())
-                .orElse(0L);
-    }
-
     /** Returns whether the machine's current process has completed the setup. */
     public boolean isOpen() {
         return operation != null && openIncarnation == Services.incarnation(machine());
@@ -201,7 +192,7 @@ public final class Load {
 
     /** Lists a gap in the summary of the test, once for each topic. */
     public void reportGap(String topic, String text) {
-        Services.tolerate(machine(), new Tolerated(Tolerated.Kind.WORKLOAD_GAP, topic, text));
+        harness.alarms().remarks.add(new Gap(Gap.Kind.WORKLOAD, topic, text));
     }
 
     public boolean isTestAssertion(AssertionError thrown) {
@@ -228,7 +219,6 @@ public final class Load {
                 .<Pace>map(dense -> new DenseRounds(dense, this))
                 .orElse(usualPace);
         resume();
-        notifyChecks(LoadCheck::loadStarted);
     }
 
     /** Limits the turns that a load has during the faults. The load must have just started. */
@@ -299,7 +289,7 @@ public final class Load {
             }
             boolean isSuccess = true;
             int operations = pace.operationsPerTurn();
-            for (int i = 0; (i < operations || hasOverdueRetries()) && isSuccess && isRunning && !isReopening; i++) {
+            for (int i = 0; i < operations && isSuccess && isRunning && !isReopening; i++) {
                 String id = worker.retriedId == null ? nextId() : worker.retriedId;
                 worker.retriedId = settings.retries() ? id : null;
                 isSuccess = call(worker, opened, id, true);
@@ -329,10 +319,6 @@ public final class Load {
         return SimThread.simulate(() -> opened.retriesAtOnce(id));
     }
 
-    private boolean hasOverdueRetries() {
-        return SimThread.simulate(() -> !postponed.isEmpty() && !harness.faultsAreActive());
-    }
-
     /** Most embedded stores must be opened again after an I/O error. */
     private void reopen() {
         if (!isReopening) {
@@ -347,14 +333,7 @@ public final class Load {
     }
 
     private String nextId() {
-        return SimThread.simulate(() -> {
-            if (!interrupted.isEmpty()) {
-                return interrupted.remove();
-            } else if (hasOverdueRetries()) {
-                return postponed.remove();
-            }
-            return newId();
-        });
+        return SimThread.simulate(() -> interrupted.isEmpty() ? newId() : interrupted.remove());
     }
 
     /** Returns the ID for a new operation, which counts as attempted from now on. */
@@ -385,15 +364,15 @@ public final class Load {
             SimThread.simulate(() -> notifyChecks(check -> check.operationBegan(call)));
         }
         Throwable thrown = null;
-        boolean isKnownAssertion = false;
+        boolean isTestAssertion = false;
         try {
             RunningProcess.runOperation(id, () -> opened.run(id));
         } catch (Exception e) {
             thrown = e;
         } catch (AssertionError e) {
-            isKnownAssertion = opened.isTestAssertion(e);
-            if (isKnownAssertion && !RunningProcess.stepsOver(e)) {
-                throw e;
+            isTestAssertion = opened.isTestAssertion(e);
+            if (isTestAssertion) {
+                RunningProcess.assertionFailed(e);
             }
             thrown = e;
         }
@@ -401,12 +380,14 @@ public final class Load {
         call.thread().clearInterrupt(); // as a thread pool does between two tasks
 
         Throwable result = thrown;
-        boolean counts = isMeasured && !isKnownAssertion;
+        boolean counts = isMeasured && !isTestAssertion;
         SimThread.simulate(() -> end(worker, call, result, counts));
-        if (thrown != null && !isKnownAssertion) {
+        if (isTestAssertion) {
+            await(1); // ends the event, so that a run which stops here shows no later operation
+        } else if (thrown != null) {
             failed(call, thrown, isMeasured);
         }
-        return thrown == null || isKnownAssertion;
+        return thrown == null || isTestAssertion;
     }
 
     private void end(Worker worker, Call call, @Nullable Throwable thrown, boolean counts) {

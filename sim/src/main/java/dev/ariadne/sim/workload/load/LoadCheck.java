@@ -24,13 +24,6 @@ public interface LoadCheck {
      */
     default void operationFailed(Call call, Failure failure, boolean needsCause) {}
 
-    default void loadStarted() {}
-
-    default void faultsEnded() {}
-
-    /** The load has recovered, or has missed its limit. It is still running. */
-    default void recoveryEnded() {}
-
     /** The last operation has ended. The reference run omits this call. */
     default void loadEnded() {}
 

@@ -104,9 +104,8 @@ class BatchReportsTest {
         RunResult failed = runner.run(1, new Plan("sim", 1, new TreeMap<>(), HUNDRED, List.of()));
         runs.clear();
         Options options = new Options(name -> Optional.empty());
-        Finding finding = new Findings(
-                        Acceptance.ofSearch(runner, options), runner.rules().policy())
-                .add(RunSpec.ofSeed(1), failed)
+        Finding finding = new Findings(Acceptance.ofSearch(runner, options))
+                .decide(RunSpec.ofSeed(1), failed)
                 .orElseThrow();
         BatchReports reports = new BatchReports(runner, options, deadline);
         Runnable followUp = reports.followUpOf(failed);

@@ -9,7 +9,6 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
-import dev.ariadne.sim.engine.settings.TestRules;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
@@ -31,7 +30,7 @@ import services.TestServers;
 
 /** Checks the runs that the summary of an interrupted search lists as not run. */
 class OmissionsTest {
-    private static final String VARIED_RUNS = "Not run: the varied runs";
+    private static final String VARIED_RUNS = "The search omitted the varied runs";
 
     @TempDir
     Path top;
@@ -42,7 +41,7 @@ class OmissionsTest {
     }
 
     /** Returns the summary of a search whose time is up after the first run that matches a condition. */
-    private String summaryAfter(Predicate<RunSpec> isLast, boolean isStrict) {
+    private String summaryAfter(Predicate<RunSpec> isLast) {
         Options options = new Options(name -> Optional.of("1").filter(one -> name.equals("sim.threads")));
         AtomicBoolean isUp = new AtomicBoolean();
         Simulation test = OmissionsTest::crashServer;
@@ -55,11 +54,6 @@ class OmissionsTest {
                 return RunResult.of(
                         sim, spec.isOrdinary() ? null : Simulator.of(sim).plan());
             }
-
-            @Override
-            public TestRules rules() {
-                return TestRules.of(options, isStrict);
-            }
         };
         SeedBatch batch = new SeedBatch(
                 runner,
@@ -68,23 +62,17 @@ class OmissionsTest {
                 Acceptance.ofSearch(runner, options),
                 new SearchTime(new Deadline(() -> isUp.get() ? 100 : 0, Duration.ofNanos(100))));
         String summary = String.join("\n", batch.summary().whole());
-        assertThat(summary).containsPattern("Not run: \\d+ seeds, because the time limit was reached");
+        assertThat(summary).containsPattern("The search omitted \\d+ seeds, because the time limit was reached");
         return summary;
     }
 
     @Test
     void varied_runs_are_listed_if_the_time_was_up_before_the_first_one() {
-        assertThat(summaryAfter(run -> true, /* isStrict= */ false)).contains(VARIED_RUNS);
-        assertThat(summaryAfter(run -> true, /* isStrict= */ true)).contains(VARIED_RUNS);
-    }
-
-    @Test
-    void varied_runs_are_not_listed_after_an_additional_varied_run() {
-        assertThat(summaryAfter(RunSpec::isVaried, /* isStrict= */ false)).doesNotContain(VARIED_RUNS);
+        assertThat(summaryAfter(run -> true)).contains(VARIED_RUNS);
     }
 
     @Test
     void varied_runs_are_not_listed_after_a_run_of_another_source_was_varied() {
-        assertThat(summaryAfter(RunSpec::isVaried, /* isStrict= */ true)).doesNotContain(VARIED_RUNS);
+        assertThat(summaryAfter(RunSpec::isVaried)).doesNotContain(VARIED_RUNS);
     }
 }

@@ -17,8 +17,6 @@ import org.objectweb.asm.Opcodes;
  * {@linkplain CollectionReports collections in its fields}. Most runs ignore the lines. The reports are not scheduling points.
  */
 final class LineReports extends MethodVisitor {
-    private static final Set<String> GENERAL_TYPES =
-            Set.of("java/lang/Throwable", "java/lang/Error", "java/lang/Exception", "java/lang/RuntimeException");
 
     private final ProgramMethod method;
     private final String className;
@@ -28,7 +26,7 @@ final class LineReports extends MethodVisitor {
     private final Map<Label, String> catchClauses = new HashMap<>();
 
     private final Set<Label> writtenClauses = new HashSet<>();
-    private final Set<Label> generalClauses = new HashSet<>();
+
     private final Set<Label> labelsOfLine = new HashSet<>();
     private final ThresholdReports thresholds = new ThresholdReports();
     private final CollectionReports collections = new CollectionReports();
@@ -66,9 +64,7 @@ final class LineReports extends MethodVisitor {
         if (type != null) {
             catchClauses.put(handler, type);
         }
-        if (type != null && GENERAL_TYPES.contains(type)) {
-            generalClauses.add(handler);
-        }
+
         // The compiler generates clauses for Throwable, for example in try-with-resources.
         if (type != null && !type.equals("java/lang/Throwable")) {
             writtenClauses.add(handler);
@@ -96,9 +92,7 @@ final class LineReports extends MethodVisitor {
         if (writtenClauses.contains(start)) {
             line.markAsHandler();
         }
-        if (generalClauses.contains(start)) {
-            line.markAsCatchingEverything();
-        }
+
         isLineDue = true;
     }
 

@@ -58,17 +58,6 @@ public final class CollectionFields {
             return false;
         }
 
-        /** Returns whether the collection is within a limit, but has not come close enough to one to show that the code enforces it. */
-        public boolean hasUntestedLimit() {
-            int size = size();
-            for (int limit : limits.values()) {
-                if (Math.abs((long) limit - size) <= 1) {
-                    return false;
-                }
-            }
-            return isWithinLimit();
-        }
-
         /** Returns whether the collection is a queue with a fixed capacity. */
         public boolean isBounded() {
             Object queue = collection;

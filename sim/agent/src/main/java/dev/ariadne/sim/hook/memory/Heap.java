@@ -166,7 +166,7 @@ public final class Heap {
         guest.inside = true;
         try {
             if (!RealCollector.keepLocals()) {
-                guest.warn(
+                guest.notChecked(
                         "on this JVM, compilation can change when a weak reference is cleared, so a seed may not repeat");
             }
             RealCollector.awaitEndedThreads(guest);

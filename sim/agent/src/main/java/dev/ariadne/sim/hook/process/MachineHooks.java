@@ -197,8 +197,9 @@ public class MachineHooks {
         if (guest != null
                 && error.getClass() == OutOfMemoryError.class
                 && "Java heap space".equals(error.getMessage())) {
-            guest.warn("the test's JVM ran out of heap, which all machines share, so this run may fail for that reason"
-                    + " alone; raise -Xmx or lower -Dsim.threads");
+            guest.notChecked(
+                    "the test's JVM ran out of heap, which all machines share, so this run may fail for that reason"
+                            + " alone; raise -Xmx or lower -Dsim.threads");
         }
     }
 }

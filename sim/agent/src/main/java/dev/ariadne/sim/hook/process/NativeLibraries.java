@@ -23,7 +23,7 @@ final class NativeLibraries {
     /** Native storage engines. Their callers have no fallback, and tend to hide the reason why loading failed. */
     private static final List<String> NATIVE_STORAGE = List.of("rocksdb", "sqlite", "leveldb", "lmdb", "duckdb");
 
-    /** Native transports. Their callers fall back to NIO, so rejecting such a library needs no warning. */
+    /** Native transports. Their callers fall back to NIO, so rejecting such a library needs no remark. */
     private static final List<String> OPTIONAL_TRANSPORTS = List.of("netty_transport_native_");
 
     private static final MethodHandle LOAD = loadMethod("load0");
@@ -52,8 +52,8 @@ final class NativeLibraries {
         if (!isAllowed(guest, name)) {
             UnsatisfiedLinkError rejection = reject(guest, "java.lang.System.load", name);
             if (library.isFile() && !matches(OPTIONAL_TRANSPORTS, name)) {
-                // Random parts of the name are masked, because they would produce a different warning for each seed.
-                guest.warn("native library " + name.replaceAll("[0-9a-f-]*[0-9]{4,}[0-9a-f-]*", "*")
+                // Random parts of the name are masked, because they would produce a different remark for each seed.
+                guest.notChecked("native library " + name.replaceAll("[0-9a-f-]*[0-9]{4,}[0-9a-f-]*", "*")
                         + " was not loaded. If it only computes, allow it with Machine.allowNative.");
             }
             throw rejection;

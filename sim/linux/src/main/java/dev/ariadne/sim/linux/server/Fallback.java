@@ -30,10 +30,10 @@ public final class Fallback {
                 : Probe.OBSTACLE;
     }
 
-    /** Warns that a server runs in the fallback, because faults and seeds then have other effects. */
-    public static void warn(Sim sim, String server) {
+    /** Lists the fallback as not checked, because faults and seeds then have other effects. */
+    public static void notChecked(Sim sim, String server) {
         Simulator.of(sim)
-                .warn(server
+                .notChecked(server
                         + " runs in the fallback mode, in which disk faults have no effect and seeds give other runs. "
                         + reason().orElseThrow());
     }

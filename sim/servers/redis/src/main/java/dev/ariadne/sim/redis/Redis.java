@@ -55,7 +55,7 @@ public final class Redis {
         this.sim = sim;
         this.host = host;
         if (Fallback.isUsed()) {
-            Fallback.warn(sim, "Redis on " + host);
+            Fallback.notChecked(sim, "Redis on " + host);
             servers = List.of(RedisServer.add(sim, host, settings));
         } else if (hasStandby) {
             KernelServer primary = new KernelServer(sim, host + 1, settings, null);

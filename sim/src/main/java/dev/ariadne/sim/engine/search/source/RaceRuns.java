@@ -60,11 +60,7 @@ public final class RaceRuns implements Scheduler.Source {
         if (run instanceof Ended ended) {
             Simulator simulator = Simulator.of(ended.sim());
             checksEffects |= simulator.checksEffects();
-            newFindings += spec.hasRaces()
-                            && !run.hasPassed()
-                            && !simulator.alarms().verdict().hasOnlyKnownFindings()
-                    ? 1
-                    : 0;
+            newFindings += spec.hasRaces() && !run.hasPassed() && !run.hasReturned() ? 1 : 0;
         }
     }
 

@@ -2,7 +2,6 @@ package dev.ariadne.sim.engine.search.source;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
@@ -16,26 +15,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
- * The stage between the {@link Scheduler} and the runner. It adds the variations, the race detector and the known findings to the runs of any source.
+ * The stage between the {@link Scheduler} and the runner. It adds the variations and the race detector to the runs of any source.
  * A source recognizes a result by the run that it has proposed, so the scheduler never sees those additions.
  */
 public final class RunModifier implements RunSource {
-    private record Running(Scheduler.Turn turn, RunSpec modified) {}
 
     /**
      * @param varied how many runs have variations
      * @param detectsRaces whether some runs get the race detector
-     * @param keepsSeedsExact whether all runs continue only past the accepted findings, so that their seeds replay them
      */
-    public record Settings(Share varied, boolean detectsRaces, boolean keepsSeedsExact) {}
+    public record Settings(Share varied, boolean detectsRaces) {}
 
     private final Scheduler scheduler;
-    private final Findings findings;
+
     private final Settings settings;
-    private final Queue<Running> running = new ArrayDeque<>();
+    private final Queue<Scheduler.Turn> running = new ArrayDeque<>();
     private final Multiset<Class<?>> runsOfBranch = HashMultiset.create();
 
     /** Whether each seed of the sweep is varied. The sweep uses a seed again to repeat its run exactly. */
@@ -46,9 +42,9 @@ public final class RunModifier implements RunSource {
     private int randomRuns;
     private int denseRuns;
 
-    public RunModifier(Scheduler scheduler, Findings findings, Settings settings) {
+    public RunModifier(Scheduler scheduler, Settings settings) {
         this.scheduler = scheduler;
-        this.findings = findings;
+
         this.settings = settings;
     }
 
@@ -63,8 +59,8 @@ public final class RunModifier implements RunSource {
             run = isDueForVariations(run) ? run.varied() : run;
             run = isDueForRaceDetector(run) ? run.withRaceDetector() : run;
         }
-        run = findings.continuePastKnown(run, turn.isLeading() || settings.keepsSeedsExact);
-        running.add(new Running(turn, run));
+
+        running.add(turn);
         return Optional.of(run);
     }
 
@@ -91,17 +87,12 @@ public final class RunModifier implements RunSource {
 
     /** Returns the source of the run whose result is the next one. */
     public Scheduler.Source sourceOfOldestRun() {
-        return running.element().turn.source();
-    }
-
-    @Override
-    public void cancel(Predicate<RunSpec> condition) {
-        running.removeIf(each -> condition.test(each.modified));
+        return running.element().source();
     }
 
     @Override
     public void ended(RunSpec modified, RunResult run) {
         hasMachines |= run instanceof Ended ended && Simulator.of(ended.sim()).hasMachines();
-        scheduler.ended(running.remove().turn, run);
+        scheduler.ended(running.remove(), run);
     }
 }

@@ -87,9 +87,7 @@ public final class SweepRuns implements Scheduler.Source {
             hasMachines = true;
             isLight |= RunSpec.replaying(run.plan()).load() == RunSpec.Load.LIGHT;
             hasWindows |= suits(ended.sim());
-            Survey survey = ended.survey(run.hasPassed()
-                    || Simulator.of(ended.sim()).alarms().verdict().hasOnlyKnownFindings()
-                    || isAccepted.test(run));
+            Survey survey = ended.survey(run.hasPassed() || run.hasReturned() || isAccepted.test(run));
             sweep.ended(spec, run instanceof Skipped ? survey.skipped() : survey);
             lacksTrials = awaitsFirstTrials();
         }

@@ -85,7 +85,7 @@ public final class ThreadSchedules implements Scheduler.Source {
         hasConcurrentOwnCode |= simulator.schedule().hasConcurrentOwnCode();
         work += simulator.work();
         boot = simulator.costs().boot();
-        if (simulator.alarms().hasWorkload()) {
+        if (simulator.hasWorkloads()) {
             hasWorkload = true;
             allowsDenseRuns &= simulator.allowsDenseRuns();
             hasFaults |= SweepRuns.suits(ended.sim());

@@ -2,23 +2,13 @@ package dev.ariadne.sim.engine.search.source;
 
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
-import dev.ariadne.sim.engine.run.RunResult.Failed;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Variations;
-import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.Queue;
 
-/**
- * Proposes the additional runs with {@linkplain Variations variations}.
- *
- * <p>A failure that needs a variation only warns by default. A variation also changes the timing of its run, so no single repetition shows whether a
- * failure needs it. If the seeds of an ordinary test had variations, a rare bug could therefore become a warning. Such a test gets a few additional runs
- * instead. If every warning fails the test, the {@link RunModifier} can safely vary the runs of the other sources.
- */
+/** Proposes a few additional runs with {@linkplain Variations variations}, for a search whose own seeds must run exactly as they are. */
 public final class VariedRuns implements Scheduler.Source {
     /** A batch repeats one in this many seeds with variations. A smaller batch repeats none. */
     private static final int SEEDS_PER_REPETITION = 10;
@@ -36,7 +26,6 @@ public final class VariedRuns implements Scheduler.Source {
 
     private final SeedSupply seeds;
     private final Share share;
-    private final Queue<RunSpec> controls = new ArrayDeque<>();
 
     private boolean repeatsSeeds;
     private boolean hasResult;
@@ -72,10 +61,10 @@ public final class VariedRuns implements Scheduler.Source {
     @Override
     public Optional<RunSpec> next() {
         int due = Math.max(seeds.hasNext() ? 0 : REPETITIONS_MIN, seeds.used() / SEEDS_PER_REPETITION);
-        if (controls.isEmpty() && repeatsSeeds && hasMachines && repetitions < Math.min(due, seeds.all.size())) {
+        if (repeatsSeeds && hasMachines && repetitions < Math.min(due, seeds.all.size())) {
             return Optional.of(RunSpec.ofSeed(seeds.all.get(repetitions++)).varied());
         }
-        return Optional.ofNullable(controls.poll());
+        return Optional.empty();
     }
 
     @Override
@@ -86,9 +75,5 @@ public final class VariedRuns implements Scheduler.Source {
             return;
         }
         hasMachines |= Simulator.of(ended.sim()).hasMachines();
-        // The sweep may have taken this seed. If its regular run fails too, the failure is more than a warning.
-        if (repeatsSeeds && run instanceof Failed && spec.branch() instanceof Branch.Fresh && spec.isVaried()) {
-            controls.add(RunSpec.ofSeed(run.seed()));
-        }
     }
 }

@@ -76,7 +76,7 @@ public final class PostgresServer implements RealServer, Server {
     public static PostgresServer add(
             Sim sim, String name, Installation installation, Initdb initdb, Recipe recipe, Settings settings)
             throws IOException {
-        Fallback.warn(sim, "PostgreSQL on " + name);
+        Fallback.notChecked(sim, "PostgreSQL on " + name);
         if (initdb.equals(Initdb.USUAL)) {
             Images.empty(installation, initdb); // reports a missing program at once
         }
