@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.ariadne.scenarios.cli.Console;
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -39,7 +40,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Plants a failure in one run of each source, and checks every reader of the findings. The test has no list of the sources: in a first job, each run
- * warns of its own name, and the JSON results say which source has chosen it.
+ * has a finding with its own name, and the JSON results say which source has chosen it.
  */
 @Tag("nightly")
 class SourcesOfRunsTest {
@@ -85,8 +86,7 @@ class SourcesOfRunsTest {
                     .mapToObj(digit -> Character.toString('a' + Character.digit(digit, 16)))
                     .collect(Collectors.joining());
             if (System.getProperty(PLANTED) == null) {
-                sim.ignoreViolation(name); // otherwise, the warning would fail a strict test
-                Simulator.of(sim).warn(name);
+                Simulator.of(sim).alarms().survive("Run", name, new Alarm(name).identifiedBy(name));
             }
             assertThat(name.equals(System.getProperty(PLANTED))).as("planted").isFalse();
         }
@@ -124,29 +124,20 @@ class SourcesOfRunsTest {
 
     @TestFactory
     List<DynamicTest> every_reader_sees_a_failure_of_every_source() throws IOException {
-        return testsOfAllSources(/* isStrict= */ false);
-    }
 
-    /** A strict test has other runs, because it adds variations to those of each source. */
-    @TestFactory
-    List<DynamicTest> every_reader_sees_a_failure_of_every_source_of_a_strict_test() throws IOException {
-        return testsOfAllSources(/* isStrict= */ true);
-    }
-
-    private List<DynamicTest> testsOfAllSources(boolean isStrict) throws IOException {
-        String strict = "strict=" + isStrict;
         List<DynamicTest> tests = new ArrayList<>();
         Set<String> ofDefault = new TreeSet<>();
         for (String search : SEARCHES) {
-            assertThat(job(folder, search, strict)).isEmpty();
+            assertThat(job(folder, search, "accept=true")).isEmpty();
             Set<String> seen = ofDefault.isEmpty() ? ofDefault : new TreeSet<>(ofDefault);
             int before = tests.size();
             for (JsonObject run : findings()) {
                 String source = run.get("foundBy").toString();
                 if (seen.add(source)) {
                     tests.add(DynamicTest.dynamicTest(search + " " + source, () -> {
-                        System.setProperty(PLANTED, run.get("summary").getAsString());
-                        check(search, strict, isStrict || !(source.contains("variations") || source.contains("dense")));
+                        System.setProperty(
+                                PLANTED, run.get("summary").getAsString().replace("Run: ", ""));
+                        check(search);
                     }));
                 }
             }
@@ -164,31 +155,30 @@ class SourcesOfRunsTest {
         return tests;
     }
 
-    private void check(String search, String strict, boolean fails) throws IOException {
+    private void check(String search) throws IOException {
         Path top = Files.createTempDirectory(folder, "project");
         String progress = "progress=" + top.resolve("progress");
-        String severity = fails ? "failure" : "warning";
 
-        assertThat(job(top, search, strict, progress, "results=" + top.resolve("shards"))
+        assertThat(job(top, search, progress, "results=" + top.resolve("shards"))
                         .contains("[planted]"))
-                .isEqualTo(fails);
-        String id = onlyFinding(severity);
+                .isTrue();
+        String id = onlyFinding("failure");
         assertThat(Console.run("merge", top.resolve("shards").toString()).exitCode())
-                .isEqualTo(fails ? 1 : 0);
+                .isEqualTo(1);
 
         // Only the saved plan can show the failure among other seeds.
-        assertThat(job(top, search, strict, progress, "seeds=101..108").contains("[planted]"))
-                .isEqualTo(fails);
-        assertThat(onlyFinding(severity)).isEqualTo(id);
+        assertThat(job(top, search, progress, "seeds=101..108").contains("[planted]"))
+                .isTrue();
+        assertThat(onlyFinding("failure")).isEqualTo(id);
 
         // This plan stands for a run that a partial fix has repaired.
         Path plan = Files.writeString(
                 top.resolve("fixed.plan"),
                 "ariadne-plan 1\nscenario sim\nseed 999\nknob saved.finding " + id + "\nend\n");
-        assertThat(job(top, search, strict, "verify=" + plan)).contains("The fix is not verified", "the same finding");
+        assertThat(job(top, search, "verify=" + plan)).contains("The fix is not verified", "the same finding");
 
-        assertThat(job(top, search, strict, "accept=true")).isEmpty();
-        assertThat(job(top, search, strict, progress)).isEmpty();
+        assertThat(job(top, search, "accept=true")).isEmpty();
+        assertThat(job(top, search, progress)).isEmpty();
         assertThat(onlyFinding("accepted")).isEqualTo(id);
     }
 

@@ -61,7 +61,7 @@ class BookShopTest {
     void faults_find_the_double_charge_and_races_find_the_second_voucher() {
         References references = new References();
         Function<RunSpec, Sim> run =
-                spec -> Simulator.play(BookShopTest::test, spec, Budget.USUAL, new Trace(), references);
+                spec -> Simulator.play(BookShopTest::test, spec, Budget.USUAL, new Trace(), references, null);
 
         assertThat(LongStream.rangeClosed(1, 10)
                         .mapToObj(RunSpec::ofSeed)

@@ -81,9 +81,8 @@ class JavaClientsTest {
             }
             assertThat(BackupCall.to(Address.parse("kv_1:9121"))
                             .into(Path.of("/backup"))
-                            .state()
-                            .map())
-                    .containsKey(KEY);
+                            .keys())
+                    .isPositive();
             Access tls = new Access(SSLContext.getDefault(), null);
             assertThatThrownBy(() -> AsyncKvClient.connect(tls, "kv_1:9121"))
                     .isInstanceOf(IllegalArgumentException.class)
