@@ -34,6 +34,8 @@ final class Divergence implements Situation {
         cluster.members.remove(node); // its reads may be wrong until it stops
         boolean hasSnapshot =
                 DirectoryCopy.of(node).newest(DirectoryCopy.SNAPSHOT).isPresent();
+        // Without this record, as in a directory of an early version, only the digests can reveal the other limit.
+        node.machine().delete(node.directory() + "/.sessions");
         long start = cluster.now();
         cluster.start(node, Membership.IMPOSTOR, "--sessions=" + sessions);
         Identifiers.Session oldest = cluster.identifiers.open();
