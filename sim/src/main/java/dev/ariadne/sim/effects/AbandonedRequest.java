@@ -272,13 +272,22 @@ final class AbandonedRequest {
         }
         return new Deviation(
                 operation,
-                leavesNoTrace(sent) ? Deviation.Kind.STORED : Deviation.Kind.SENT,
+                kindAfter(sent),
                 mark.column.place(),
                 describe() + (calls.isEmpty() ? "" : ", and it has sent " + String.join(" and ", calls)),
                 mark.rank() < 2 ? mark.value : "",
                 new RowDiff(base.owned(), actual),
                 evidence,
                 Former.doubtfulData(step, evidence));
+    }
+
+    private Deviation.Kind kindAfter(List<Row> sent) {
+        if (!leavesNoTrace(sent)) {
+            return Deviation.Kind.SENT;
+        }
+        boolean hasSucceeded =
+                operation.attempts().stream().anyMatch(each -> each.step == step && Responses.isSuccess(each));
+        return hasSucceeded ? Deviation.Kind.STORED : Deviation.Kind.UNDONE;
     }
 
     /** A call and its reversal leave a stub as it was. A message cannot be reversed, and a call in an unknown format may have any amount. */

@@ -65,6 +65,7 @@ final class ClientView {
     /** Sends the final reads, and returns the mismatches of the operations that no earlier call has compared. */
     Mismatches compare(List<Operation> operations, List<Deviation> deviations) {
         deviating = deviations.stream()
+                .filter(each -> each.kind() != Deviation.Kind.UNDONE)
                 .flatMap(each -> Stream.ofNullable(each.operation()))
                 .collect(Collectors.toSet());
         List<Operation> added = new ArrayList<>(operations);

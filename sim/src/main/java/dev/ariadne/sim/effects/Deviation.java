@@ -31,6 +31,8 @@ record Deviation(
         SENT,
         /** It is visible if the operation has a response that no permitted order has. */
         STORED,
+        /** The service has undone a request that it never acknowledged. A read that shows the new status only confirms that failure. */
+        UNDONE,
         /** It is visible if a response contains the date. Responses are otherwise compared without their times. */
         DATE
     }

@@ -251,10 +251,10 @@ public final class EffectsCheck {
                         observer.reader));
     }
 
-    private List<String> gaps(Set<String> invisiblePlaces) {
+    private List<String> gaps(Map<String, String> invisiblePlaces) {
         List<String> gaps = new ArrayList<>(observer.reader.gaps());
         gaps.addAll(specification.learned.further.gaps());
-        invisiblePlaces.forEach(place -> gaps.add("the data in " + place + ", because " + Visibility.REASON));
+        invisiblePlaces.forEach((place, reason) -> gaps.add("the data in " + place + ", because " + reason));
         clientView.readsWithoutCookie.forEach(read -> gaps.add("the result of " + read
                 + " after a write without an acknowledgement, because its client may lack a cookie"));
         return gaps;

@@ -8,7 +8,6 @@ import dev.ariadne.sim.observe.RowChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -45,7 +44,7 @@ public record EffectsSummary(
             Specification specification,
             List<Operation> operations,
             ListMultimap<String, String> excuses,
-            Set<String> invisiblePlaces,
+            Map<String, String> invisiblePlaces,
             StoreReader reader) {
         Settings settings = specification.settings;
         Learned learned = specification.learned;
@@ -106,7 +105,7 @@ public record EffectsSummary(
                 (place, reason) -> notCompared.put(place + " (shared rows and rows without an owner)", reason));
         learned.summed.forEach(place -> notCompared.put(
                 place, "equal operations change different shared rows, so only their total is compared"));
-        invisiblePlaces.forEach(place -> notCompared.put(place, Visibility.REASON));
+        notCompared.putAll(invisiblePlaces);
         settings.ignored()
                 .forEach(name -> notCompared.put(
                         name,

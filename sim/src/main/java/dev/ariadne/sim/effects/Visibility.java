@@ -7,27 +7,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Separates the deviations that a response, a stub or a topic shows from those that only the database has. */
 final class Visibility {
-    static final String REASON =
-            "it differs from the serial orders, but no response, stub or topic shows the difference";
-
     /** The visible deviations, each with the remarks for its report. */
     final Map<Deviation, String> visible = new LinkedHashMap<>();
 
-    /** The tables and columns whose deviations are all invisible. */
-    final Set<String> invisiblePlaces = new TreeSet<>();
+    /** The reason for each table or column that has only invisible deviations. */
+    final Map<String, String> invisiblePlaces = new TreeMap<>();
 
     /** @param responses the responses that show the rows of each operation */
     Visibility(List<Deviation> deviations, ListMultimap<Operation, ClientMismatch> responses, ClientView view) {
         for (Deviation deviation : deviations) {
             explain(deviation, responses, view)
                     .ifPresentOrElse(
-                            text -> visible.put(deviation, text), () -> invisiblePlaces.add(deviation.place()));
+                            text -> visible.put(deviation, text),
+                            () -> invisiblePlaces.put(deviation.place(), reasonOf(deviation)));
         }
         visible.keySet().forEach(deviation -> invisiblePlaces.remove(deviation.place()));
+    }
+
+    private static String reasonOf(Deviation invisible) {
+        return invisible.kind() == Deviation.Kind.UNDONE
+                ? "it has a new value after a failed request that the service has undone"
+                : "it differs from the serial orders, but no response, stub or topic shows the difference";
     }
 
     private static Optional<String> explain(
@@ -39,6 +44,7 @@ final class Visibility {
                         "The service has sent this difference to a stub or a topic.\n" + remedy(deviation, Set.of()));
             case STORED ->
                 owner.filter(responses::containsKey).map(operation -> describe(deviation, responses.get(operation)));
+            case UNDONE -> Optional.empty();
             case DATE ->
                 owner.flatMap(operation -> view.requestThatReturns(
                                 operation, deviation.diff().lines.get(0).after()))

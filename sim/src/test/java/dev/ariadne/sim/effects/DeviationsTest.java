@@ -158,8 +158,27 @@ class DeviationsTest {
     }
 
     @Test
-    void abandoned_request_that_a_read_shows_fails_unless_the_test_declares_its_status() {
-        Consumer<FakeService> program = showing("rental", abandoning("STORNIERT", true, 1));
+    void read_may_show_that_a_failed_request_was_undone() {
+        EffectsCheck.Result result = FakeService.check(showing("rental", abandoning(9, true, 1)));
+
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.gaps())
+                .containsExactly(
+                        "the data in rental.status, because it has a new value after a failed request that the service has undone");
+    }
+
+    /** The service acknowledges each request with the status 202, even if it then abandons the request. */
+    private static Consumer<FakeService> deferring(Consumer<FakeService> program) {
+        return program.andThen(app -> {
+            int last = app.handlers.size() - 1;
+            ToIntFunction<Operation> handler = app.handlers.get(last);
+            app.handlers.set(last, operation -> handler.applyAsInt(operation) == 409 ? 409 : 202);
+        });
+    }
+
+    @Test
+    void acknowledged_request_that_a_read_shows_as_abandoned_fails_unless_the_test_declares_its_status() {
+        Consumer<FakeService> program = showing("rental", deferring(abandoning("STORNIERT", true, 1)));
 
         assertThat(FakeService.check(program).differences())
                 .singleElement()
@@ -357,10 +376,10 @@ class DeviationsTest {
         assertThat(evidenceOf("account", updating("versuche", 0, 1, 2)))
                 .isEqualTo(evidenceOf("account", updating("versuche", 0, 1, 7)))
                 .isNotEqualTo(evidenceOf("account", updating("points", 0, 1, 2)));
-        assertThat(evidenceOf("rental", abandoning(9, true, 1)))
-                .isEqualTo(evidenceOf("rental", abandoning(9, true, 2)))
-                .isNotEqualTo(evidenceOf("rental", abandoning(8, true, 1)))
-                .isNotEqualTo(evidenceOf("rental", abandoning(9, true, 0)));
+        assertThat(evidenceOf("rental", deferring(abandoning(9, true, 1))))
+                .isEqualTo(evidenceOf("rental", deferring(abandoning(9, true, 2))))
+                .isNotEqualTo(evidenceOf("rental", deferring(abandoning(8, true, 1))))
+                .isNotEqualTo(evidenceOf("rental", deferring(abandoning(9, true, 0))));
     }
 
     @ParameterizedTest
