@@ -191,7 +191,8 @@
                                                       (seq (:cyclic assumed)) (conj ConsistencyModel/READ_UNCOMMITTED))))
         weakest     (ConsistencyModel/weakest excluded)
         decisions   (set (map #(.decision ^IsolationVerdict %) verdicts))
-        committed?  (boolean (some #(= :ok (:type %)) shown))
+        checked?    (let [^IsolationVerdict verdict (first verdicts)]
+                      (or (seq (.strongest verdict)) (seq (.undecided verdict)) (seq (.occurrences verdict))))
         counts      (.outcomes ^IsolationVerdict (first verdicts))
         outcomes    {:succeeded (.succeeded counts), :failed (.failed counts), :indeterminate (.indeterminate counts)}]
     (when directory
@@ -207,7 +208,7 @@
          :strongest     (into (sorted-set) (map #(keyword (.title ^ConsistencyModel %)))
                               (.strongest ^IsolationVerdict (first verdicts)))}
 
-        (not committed?)
+        (not checked?)
         {:valid? :unknown, :anomaly-types [:empty-transaction-graph], :anomalies {:empty-transaction-graph true}}
 
         (contains? decisions Decision/UNKNOWN)

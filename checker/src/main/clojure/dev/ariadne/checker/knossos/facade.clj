@@ -20,7 +20,7 @@
 (defn- kind
   "Returns the parts of an operation on which a Java model may depend."
   [^Operation op]
-  [(.key op) (.function op) (.input op) (.ok op) (.output op)])
+  [(.key op) (.function op) (.input op) (.ok op) (.output op) (.keyWasMissing op)])
 
 (defn- called [^Operation op]
   (.event (.invoked op)))

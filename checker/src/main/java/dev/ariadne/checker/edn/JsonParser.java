@@ -1,98 +1,94 @@
 package dev.ariadne.checker.edn;
 
-import com.google.common.primitives.Longs;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
-import java.io.EOFException;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON with Gson, and produces the same types as {@link EdnParser}: null, {@code Boolean}, {@code Long} or
+ * A streaming parser for JSON. It produces the same types as {@link EdnParser}: null, {@code Boolean}, {@code Long} or
  * {@code BigInteger}, {@code Double}, {@code String}, {@code List}, and {@code Map} with string keys. A value that JSON
  * cannot represent is written as an object whose only member, {@value #EDN}, holds EDN text. Malformed input causes an
  * {@link EdnException}.
+ *
+ * <p>Gson is not used here, because it more than doubles the time of checking a large file.
  */
 public final class JsonParser {
     /** The name of the member that holds a value as EDN text. */
     static final String EDN = "#edn";
 
     private static final int DEPTH_MAX = 256;
+    private static final int WORD_MAX = 4096;
+
+    /** Limits the names that the parser remembers, because the keys of a map are names too. */
+    private static final int NAMES_MAX = 256;
 
     private final TextSource text;
-    private final JsonInput input;
     private final ValueCache recent = new ValueCache();
-    private final boolean isArray;
-    private JsonReader reader;
-    private boolean isInArray;
 
-    /** Creates a parser for a sequence of objects, which are in an array or at the top level. */
+    /** A member's name, with the name that followed it most recently. Histories repeat one sequence of names, so the parser first compares the text with that successor. */
+    private static final class Name {
+        final String text;
+
+        /** The name as it was written, from the brace or comma before it up to its value. */
+        final char[] written;
+
+        final boolean isFirst;
+
+        @Nullable
+        Name successor;
+
+        Name(String text, String written) {
+            this.text = text;
+            this.isFirst = written.startsWith("{");
+            this.written = written.toCharArray();
+        }
+    }
+
+    private final Map<String, Name> firstNames = new HashMap<>();
+    private final Map<String, Name> laterNames = new HashMap<>();
+    private Name previous = new Name("", "");
+
+    /** The current nesting depth. Invariant: depth ≤ DEPTH_MAX. */
+    private int depth;
+
+    /** Creates a parser that starts at the current position of {@code text}. */
     public JsonParser(TextSource text) {
         this.text = text;
-        input = new JsonInput(text);
-        isArray = input.skipBlanks() == '[';
-        reader = newReader();
     }
 
     /** Parses a text that consists of one value. {@code source} is its name in error messages. */
     public static @Nullable Object parseOne(String source, String text) {
         JsonParser parser = new JsonParser(TextSource.of(source, text));
-        try {
-            Object value = parser.value(1);
-            var unused = parser.reader.peek(); // rejects any text after the value
-            return value;
-        } catch (IOException e) {
-            throw parser.malformed(e);
+        Object value = parser.next();
+        if (parser.hasNext()) {
+            throw parser.unexpected("the end of the JSON");
         }
+        return value;
     }
 
-    private JsonReader newReader() {
-        JsonReader strict = new JsonReader(input);
-        strict.setStrictness(Strictness.STRICT);
-        strict.setNestingLimit(Integer.MAX_VALUE); // the check of DEPTH_MAX has a clearer message
-        return strict;
+    /** Consumes the given bracket or separator, and returns whether it came next. */
+    public boolean enter(char bracket) {
+        if (text.skipBlanks() != bracket) {
+            return false;
+        }
+        text.skip();
+        return true;
     }
 
-    /** Moves to the next object of the sequence, and returns its position. Returns -1 at the end of the input. */
-    public long nextObject() {
-        try {
-            if (!isArray) {
-                if (input.skipBlanks() == TextSource.END) {
-                    return -1;
-                }
-                reader = newReader(); // a strict reader accepts only one top-level value
-            } else if (!isInArray) {
-                reader.beginArray();
-                isInArray = true;
-            }
-            if (reader.peek() == JsonToken.END_ARRAY) {
-                reader.endArray();
-            }
-            return switch (reader.peek()) {
-                case BEGIN_OBJECT -> text.position() - 1; // the brace has ended a piece
-                case END_DOCUMENT -> -1;
-                default -> throw input.errorInPiece("expected an operation object");
-            };
-        } catch (IOException e) {
-            throw malformed(e);
-        }
+    /** Returns whether any input is left. */
+    public boolean hasNext() {
+        return text.skipBlanks() != TextSource.END;
     }
 
-    /** Passes each member of the object that {@link #nextObject} has found to {@code add}, which returns false for a duplicate. */
-    public void readMembers(BiPredicate<String, @Nullable Object> add) {
-        try {
-            members(add, 0);
-        } catch (IOException e) {
-            throw malformed(e);
-        }
+    /** Returns the position of the next value, for {@link #error}. */
+    public long position() {
+        text.skipBlanks();
+        return text.position();
     }
 
     /** Returns an error that points at {@code position}. */
@@ -100,70 +96,224 @@ public final class JsonParser {
         return text.error(position, cause);
     }
 
-    private EdnException malformed(IOException e) {
-        return input.errorInPiece(e instanceof EOFException ? "the JSON ends too early" : "malformed JSON");
+    /** Returns an error that names the character found instead of {@code expected}. */
+    public EdnException unexpected(String expected) {
+        long here = position();
+        int c = text.peek();
+        String found = c == TextSource.END ? "the end" : "'" + EdnParser.printable(String.valueOf((char) c)) + "'";
+        return error(here, "expected " + expected + ", found " + found);
     }
 
-    private @Nullable Object value(int depth) throws IOException {
-        if (depth > DEPTH_MAX) {
-            throw input.errorInPiece("nested deeper than " + DEPTH_MAX);
+    /** Parses the next value. */
+    public @Nullable Object next() {
+        int first = text.skipBlanks();
+        if (first == '"') {
+            return string();
         }
-        return switch (reader.peek()) {
-            case BEGIN_OBJECT -> object(depth);
-            case BEGIN_ARRAY -> array(depth);
-            case STRING -> recent.same(reader.nextString());
-            case NUMBER -> number(reader.nextString());
-            case BOOLEAN -> reader.nextBoolean();
-            default -> {
-                reader.nextNull();
-                yield null;
+        if (first != '{' && first != '[') {
+            long natural = text.natural();
+            if (natural < 0) {
+                return literal(text.position());
             }
-        };
-    }
-
-    private Object number(String digits) {
-        Long small = Longs.tryParse(digits);
-        return small != null ? recent.same(small) : Numbers.json(digits);
-    }
-
-    private List<@Nullable Object> array(int depth) throws IOException {
-        List<@Nullable Object> elements = new ArrayList<>();
-        reader.beginArray();
-        while (reader.hasNext()) {
-            elements.add(value(depth + 1));
+            // Most members of an operation are times, which would only evict other values from the cache.
+            return depth == 0 ? Long.valueOf(natural) : recent.number(natural);
         }
-        reader.endArray();
-        return Collections.unmodifiableList(Arrays.asList(elements.toArray()));
+        if (++depth > DEPTH_MAX) {
+            throw error(text.position(), "nested deeper than " + DEPTH_MAX);
+        }
+        Object value = first == '{' ? object(text.position()) : array();
+        depth--;
+        return value;
     }
 
-    private @Nullable Object object(int depth) throws IOException {
-        long start = text.position() - 1;
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        members(
-                (name, value) -> {
-                    boolean isNew = !members.containsKey(name);
-                    members.put(name, value);
-                    return isNew;
-                },
-                depth);
+    /**
+     * Parses the text up to the next value of an object, and returns the name of that member. Returns null at the end of
+     * the object.
+     *
+     * @param isFirst whether the object's opening brace is next, and not a comma
+     */
+    public @Nullable String nextName(boolean isFirst) {
+        Name expected = previous.successor;
+        if (expected != null && expected.isFirst == isFirst && text.skip(expected.written)) {
+            previous = expected;
+            return expected.text;
+        }
+        if (isFirst ? !enter('{') : !goesOn('}')) {
+            if (isFirst) {
+                throw unexpected("an operation object");
+            }
+            return null;
+        }
+        boolean isSpaced = text.peek() == ' ';
+        if (isFirst && enter('}')) {
+            return null;
+        }
+        if (text.skipBlanks() != '"') {
+            throw unexpected("a name");
+        }
+        String name = string();
+        if (!enter(':')) {
+            throw unexpected("':'");
+        }
+        Map<String, Name> names = isFirst ? firstNames : laterNames;
+        Name known = names.get(name);
+        if (known == null
+                && names.size() < NAMES_MAX
+                && name.chars().allMatch(c -> c >= ' ' && c != '"' && c != '\\')) {
+            StringBuilder written = new StringBuilder(isFirst ? "{" : ",").append(isSpaced ? " \"" : "\"");
+            known = new Name(
+                    name,
+                    written.append(name)
+                            .append(text.peek() == ' ' ? "\": " : "\":")
+                            .toString());
+            names.put(name, known);
+        }
+        if (known != null) {
+            previous.successor = known;
+            previous = known;
+        }
+        return name;
+    }
+
+    private @Nullable Object object(long start) {
+        Map<@Nullable Object, @Nullable Object> members = new LinkedHashMap<>();
+        for (String name = nextName(true); name != null; name = nextName(false)) {
+            int size = members.size();
+            members.put(name, next());
+            if (members.size() == size) {
+                throw error(start, "an object with member \"" + EdnParser.printable(name) + "\" twice");
+            }
+        }
+        boolean wrapped = members.size() == 1 && members.get(EDN) instanceof String;
+        return wrapped ? edn(start, (String) members.get(EDN)) : Collections.unmodifiableMap(members);
+    }
+
+    private @Nullable Object edn(long start, @Nullable String form) {
         try {
-            return members.size() == 1 && members.get(EDN) instanceof String form
-                    ? EdnParser.parseOne(EDN, form)
-                    : Collections.unmodifiableMap(members);
+            return EdnParser.parseOne(EDN, String.valueOf(form));
         } catch (EdnException e) {
             throw error(start, "in the EDN, " + e.getMessage());
         }
     }
 
-    private void members(BiPredicate<String, @Nullable Object> add, int depth) throws IOException {
-        reader.beginObject();
-        while (reader.hasNext()) {
-            String name = recent.same(reader.nextName());
-            long position = input.piecePosition();
-            if (!add.test(name, value(depth + 1))) {
-                throw error(position, "an object with member \"" + EdnParser.printable(name) + "\" twice");
+    private List<@Nullable Object> array() {
+        text.skip();
+        List<@Nullable Object> elements = new ArrayList<>();
+        boolean more = !enter(']');
+        while (more) {
+            elements.add(next());
+            more = goesOn(']');
+        }
+        return Collections.unmodifiableList(Arrays.asList(elements.toArray()));
+    }
+
+    /** Consumes a comma and returns true, or consumes {@code close} and returns false. */
+    public boolean goesOn(char close) {
+        if (enter(',')) {
+            return true;
+        }
+        if (!enter(close)) {
+            throw unexpected("',' or '" + close + "'");
+        }
+        return false;
+    }
+
+    private String string() {
+        String plain = text.plainString(recent);
+        if (plain != null) {
+            return plain;
+        }
+        long start = text.position();
+        text.skip();
+        StringBuilder out = new StringBuilder();
+        for (int c = text.peek(); c != TextSource.END; c = text.peek()) {
+            if (c < ' ') {
+                throw error(text.position(), "a control character in a string");
+            }
+            text.skip();
+            if (c == '"') {
+                return recent.same(out.toString());
+            }
+            out.append(c == '\\' ? escape() : (char) c);
+        }
+        throw error(start, "unterminated string");
+    }
+
+    private char escape() {
+        long here = text.position() - 1;
+        int c = text.peek();
+        if (c == TextSource.END) {
+            throw error(here, "unterminated string");
+        }
+        text.take();
+        return switch (c) {
+            case 't' -> '\t';
+            case 'r' -> '\r';
+            case 'n' -> '\n';
+            case 'b' -> '\b';
+            case 'f' -> '\f';
+            case '"', '\\', '/' -> (char) c;
+            case 'u' -> unicode(here);
+            default ->
+                throw error(
+                        here, "'\\" + EdnParser.printable(String.valueOf((char) c)) + "' is not a valid JSON escape");
+        };
+    }
+
+    private char unicode(long start) {
+        int unit = 0;
+        for (int i = 0; i < 4; i++) {
+            int c = text.peek();
+            int digit = c < 0x80 && c >= 0 ? Character.digit(c, 16) : -1;
+            if (digit < 0) {
+                throw error(start, "\\u requires four hexadecimal digits");
+            }
+            text.skip();
+            unit = 16 * unit + digit;
+        }
+        return (char) unit;
+    }
+
+    private @Nullable Object literal(long start) {
+        text.mark();
+        while (isOfWord(text.peek())) {
+            text.skip();
+            if (text.marked() > WORD_MAX) {
+                throw error(start, "a word of more than " + WORD_MAX + " characters");
             }
         }
-        reader.endObject();
+        if (text.marked() == 0) {
+            text.release();
+            throw unexpected("a JSON value");
+        }
+        Object value = Numbers.isShortInteger(text) ? (Object) recent.number(Numbers.shortInteger(text)) : null;
+        String word = value == null ? text.word(recent, 0, 0) : "";
+        text.release();
+        return value != null ? value : named(word, start);
+    }
+
+    private @Nullable Object named(String word, long start) {
+        return switch (word) {
+            case "null" -> null;
+            case "true" -> true;
+            case "false" -> false;
+            default -> {
+                Object number = Numbers.json(word);
+                if (number == null) {
+                    throw error(start, "'" + EdnParser.printable(word) + "' is not a valid JSON value");
+                }
+                yield number;
+            }
+        };
+    }
+
+    private static boolean isOfWord(int c) {
+        return (c >= '0' && c <= '9')
+                || (c >= 'a' && c <= 'z')
+                || (c >= 'A' && c <= 'Z')
+                || c == '-'
+                || c == '+'
+                || c == '.'
+                || c == '_';
     }
 }

@@ -13,6 +13,7 @@ final class Numbers {
     private static final Pattern RATIO = Pattern.compile("([+-]?(?:0|[1-9][0-9]*))/([1-9][0-9]*)");
     private static final Pattern DECIMAL =
             Pattern.compile("([+-]?(?:0|[1-9][0-9]*)(?:\\.[0-9]*)?(?:[eE][+-]?[0-9]+)?)(M?)");
+    private static final Pattern JSON = Pattern.compile("-?(?:0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
     /** Any number with this many digits fits into a long. */
     private static final int SHORT_DIGITS = 18;
@@ -62,9 +63,14 @@ final class Numbers {
         return ratio.matches() ? ratio(new BigInteger(ratio.group(1)), new BigInteger(ratio.group(2))) : null;
     }
 
-    /** Converts a valid JSON number. */
-    static Object json(String word) {
-        return INTEGER.matcher(word).matches() ? whole(new BigInteger(word)) : (Object) Double.valueOf(word);
+    /** Parses a JSON number, or returns null. */
+    static @Nullable Object json(String word) {
+        Matcher number = JSON.matcher(word);
+        if (!number.matches()) {
+            return null;
+        }
+        boolean integer = number.group(1) == null && number.group(2) == null;
+        return integer ? whole(new BigInteger(word)) : (Object) Double.valueOf(word);
     }
 
     private static Object whole(BigInteger value) {

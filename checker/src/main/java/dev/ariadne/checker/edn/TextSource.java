@@ -143,6 +143,81 @@ public final class TextSource {
         return c;
     }
 
+    /** Skips spaces, tabs and line ends, and returns the next character or {@link #END}. */
+    int skipBlanks() {
+        if (at < limit && buffer[at] > ' ') {
+            return buffer[at];
+        }
+        return skipSomeBlanks();
+    }
+
+    private int skipSomeBlanks() {
+        int c = peek();
+        while (c <= ' ' && (c == ' ' || c == '\n' || c == '\r' || c == '\t')) {
+            take();
+            c = peek();
+        }
+        return c;
+    }
+
+    /** Consumes a text without a line end, and returns true if it comes next within the buffer. */
+    boolean skip(char[] expected) {
+        char[] chars = buffer;
+        int from = at;
+        if (limit - from < expected.length) {
+            return false;
+        }
+        for (int i = 0; i < expected.length; i++) {
+            if (chars[from + i] != expected[i]) {
+                return false;
+            }
+        }
+        at = from + expected.length;
+        return true;
+    }
+
+    /**
+     * Consumes the string whose quote is next, and returns its content. Returns null and consumes nothing if the string
+     * has an escape or a control character, or does not end within the buffer.
+     */
+    @Nullable
+    String plainString(ValueCache recent) {
+        char[] chars = buffer;
+        int hash = 0;
+        for (int i = at + 1, end = limit; i < end; i++) {
+            char c = chars[i];
+            if (c == '"') {
+                String string = recent.string(chars, at + 1, i, hash);
+                at = i + 1;
+                return string;
+            }
+            if (c < ' ' || c == '\\') {
+                break;
+            }
+            hash = 31 * hash + c;
+        }
+        return null;
+    }
+
+    /**
+     * Consumes a non-negative JSON integer, and returns it. Returns -1 and consumes nothing if another text is next, if
+     * the integer is close to the largest long, or if the comma or bracket after it is not the next character in the buffer.
+     */
+    long natural() {
+        char[] chars = buffer;
+        long value = 0;
+        int i = at;
+        for (int end = limit; i < end && chars[i] >= '0' && chars[i] <= '9' && value < Long.MAX_VALUE / 10; i++) {
+            value = 10 * value + chars[i] - '0';
+        }
+        boolean isWellFormed = i > at && i < limit && (chars[at] != '0' || i == at + 1);
+        if (!isWellFormed || (chars[i] != ',' && chars[i] != '}' && chars[i] != ']')) {
+            return -1;
+        }
+        at = i;
+        return value;
+    }
+
     /** Returns whether a result of {@link #peek} ends a line. Lines end with LF, CRLF or CR. */
     static boolean endsLine(int c) {
         return c == '\n' || c == '\r' || c == END;

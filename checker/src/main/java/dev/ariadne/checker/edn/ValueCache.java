@@ -12,26 +12,36 @@ final class ValueCache {
     /** A direct-mapped table: a new value evicts the one in its slot. */
     private final Object[] slots = new Object[SLOTS];
 
+    /** The hash code of the value in each slot. It avoids a load of that value, which is rarely in the processor's cache. */
+    private final int[] hashes = new int[SLOTS];
+
     private final Keyword[] keywords = new Keyword[1 << 10];
 
     Long number(long value) {
-        int slot = slot(Long.hashCode(value));
-        if (slots[slot] instanceof Long known && known == value) {
+        int hash = Long.hashCode(value);
+        int slot = slot(hash);
+        if (hashes[slot] == hash && slots[slot] instanceof Long known && known == value) {
             return known;
         }
         Long number = value;
         slots[slot] = number;
+        hashes[slot] = hash;
         return number;
     }
 
     String string(char[] chars, int from, int to) {
-        int hash = hash(chars, from, to);
+        return string(chars, from, to, hash(chars, from, to));
+    }
+
+    /** Like {@link #string(char[], int, int)}, for a caller that has the string's hash code. */
+    String string(char[] chars, int from, int to, int hash) {
         int slot = slot(hash);
-        if (slots[slot] instanceof String known && known.hashCode() == hash && equal(known, chars, from, to)) {
+        if (hashes[slot] == hash && slots[slot] instanceof String known && equal(known, chars, from, to)) {
             return known;
         }
         String string = new String(chars, from, to - from);
         slots[slot] = string;
+        hashes[slot] = hash;
         return string;
     }
 
@@ -48,7 +58,8 @@ final class ValueCache {
 
     /** Returns a cached value equal to {@code value}, or caches and returns {@code value}. */
     <T> T same(T value) {
-        int slot = slot(value.hashCode());
+        int hash = value.hashCode();
+        int slot = slot(hash);
         Object known = slots[slot];
         if (known != null && known.getClass() == value.getClass() && known.equals(value)) {
             @SuppressWarnings("unchecked") // the classes were compared above
@@ -56,6 +67,7 @@ final class ValueCache {
             return same;
         }
         slots[slot] = value;
+        hashes[slot] = hash;
         return value;
     }
 

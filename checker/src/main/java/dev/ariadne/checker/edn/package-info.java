@@ -1,6 +1,6 @@
 /**
  * Parsers and writers for EDN, the notation of Jepsen's histories, and for JSON. Both map to plain Java
- * values. Gson reads and writes the JSON, and the EDN parser is written from the published specification.
+ * values. Gson writes the JSON, and the parsers are written from the published specifications.
  *
  * <p>Jepsen writes whatever Clojure prints, so the EDN parser also accepts Clojure's extensions: ratios, hexadecimal
  * integers, {@code ##Inf}, {@code ##NaN}, namespaced maps, and metadata, which it drops. Its only deviation is that an

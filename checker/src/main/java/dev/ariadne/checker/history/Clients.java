@@ -27,10 +27,17 @@ final class Clients {
      * Returns the client for a process field, or null for nil and the nemesis. A string of digits counts as an integer.
      */
     static @Nullable Object client(@Nullable Object process) {
-        if (process instanceof String text && SHORT_INTEGER.matcher(text).matches()) {
+        if (process instanceof String text
+                && !text.isEmpty()
+                && text.charAt(0) <= '9'
+                && SHORT_INTEGER.matcher(text).matches()) {
             return Long.valueOf(text);
         }
-        return process == null || NEMESIS.equals(RawEvent.name(process)) ? null : process;
+        return process == null || isNemesis(process) ? null : process;
+    }
+
+    static boolean isNemesis(@Nullable Object process) {
+        return NEMESIS.equals(RawEvent.name(process));
     }
 
     /** Returns whether the value is a name. A name may belong to a client or to another process, such as a logger. */

@@ -57,7 +57,7 @@ final class EdnEvents implements EventSource {
     }
 
     private void set(RawEvent event, @Nullable Object field, @Nullable Object content) {
-        if (!event.set(field, content)) {
+        if (!event.set(RawEvent.text(field), content)) {
             throw error(event.position, "a map with key " + EdnWriter.excerpt(field) + " twice");
         }
     }

@@ -5,23 +5,16 @@ import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.edn.Tagged;
 import dev.ariadne.checker.edn.TextSource;
-import dev.ariadne.checker.history.RecordedResponse.FileFacts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,34 +35,28 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Events of the nemesis or of process nil are numbered but are not operations. The same applies to an {@code info}
  * event of a named process that has no open operation. If only the completion has the argument, as for a dequeue, the
- * argument is taken from there. Malformed input causes an {@link EdnException} with the line and column. So does a
- * record or a JSON event whose result the reader would certainly misread. An outcome that is merely ambiguous causes a
- * warning, which only the methods named {@code record} return.
+ * argument is taken from there. A file may also have one record for each operation, like porcupine's {@code Operation}.
+ *
+ * <p>Malformed input causes an {@link EdnException} with the line and column, and so does a record whose outcome is not
+ * known. {@link ReadOptions#outcome} names the outcomes of such records.
  */
 public final class JepsenReader {
     /** An operation that has not completed. {@code paired} is true if its key was part of its value. */
     private record Open(int id, boolean paired) {}
 
-    /** The valid event types. */
-    static final List<String> TYPES = List.of("invoke", "ok", "fail", "info");
+    /** The id of an open operation whose function is omitted. */
+    private static final int OMITTED = -1;
 
     private EventSource source;
-    private final boolean keyed;
-    private final boolean byTime;
+    private final ReadOptions options;
     private final Recorder recorder = new Recorder();
     private final RawEvent event = new RawEvent();
     private final Clients clients = new Clients();
     private final Map<Long, Open> open = new LinkedHashMap<>();
     private final TimestampCheck clock = new TimestampCheck();
-
-    /** Caches {@link OutcomeSignal#canContradictSuccess}, because most events have the same fields. */
-    private final Map<String, Boolean> outcomeFields = new HashMap<>();
-
-    /** The arguments that are maps. A write that returns one of them returns data, such as the previous value. */
-    private final Set<Object> writtenMaps = new HashSet<>();
-
-    /** The first warning for each outcome. A harmless warning thus cannot replace one about an indeterminate operation. */
-    private final Map<Outcome, String> warnings = new LinkedHashMap<>();
+    private final RecordMembers names;
+    private final RecordOutcomes outcomes;
+    private final UnusedMembers unused;
 
     private long lastIndex = -1;
     private boolean anyInvoked;
@@ -77,10 +64,12 @@ public final class JepsenReader {
     /** Whether some operation has its key only in its completion event, and not in its invocation. */
     private boolean late;
 
-    private JepsenReader(EventSource source, boolean keyed, boolean byTime) {
-        this.source = source;
-        this.keyed = keyed;
-        this.byTime = byTime;
+    private JepsenReader(TextSource text, ReadOptions options) {
+        this.source = source(text);
+        this.options = options;
+        names = new RecordMembers(source);
+        outcomes = new RecordOutcomes(source, options);
+        unused = new UnusedMembers(source, options);
     }
 
     private static EventSource source(TextSource text) {
@@ -91,17 +80,11 @@ public final class JepsenReader {
         return lines == null ? new EdnEvents(text) : lines;
     }
 
-    /** Like {@link #record(String, InputStream, boolean, boolean)}, for a file or a directory of Jepsen's store. */
-    public static Recording record(Path file, boolean keyed, boolean byTime) throws IOException {
-        return readings(file, keyed, byTime).usual();
-    }
-
-    /** Like {@link #record(Path, boolean, boolean)}, with all plausible readings. */
-    @Internal
-    public static Readings readings(Path file, boolean keyed, boolean byTime) throws IOException {
+    /** Like {@link #record(String, InputStream, ReadOptions)}, for a file or a directory of Jepsen's store. */
+    public static Recording record(Path file, ReadOptions options) throws IOException {
         Path history = StoreDirectory.history(file);
         try (InputStream in = Files.newInputStream(history)) {
-            return readings(history.toString(), in, keyed, byTime);
+            return record(history.toString(), in, options);
         }
     }
 
@@ -109,21 +92,23 @@ public final class JepsenReader {
      * Reads a history, and returns it with remarks on how it was interpreted.
      *
      * @param source the input's name in error messages
-     * @param keyed whether values are pairs {@code [key value]} in events without a separate key
-     * @param byTime whether to sort the events by time
      */
-    public static Recording record(String source, InputStream in, boolean keyed, boolean byTime) throws IOException {
-        return readings(source, in, keyed, byTime).usual();
-    }
-
-    /** Like {@link #record(String, InputStream, boolean, boolean)}, with all plausible readings. */
-    @Internal
-    public static Readings readings(String source, InputStream in, boolean keyed, boolean byTime) throws IOException {
+    public static Recording record(String source, InputStream in, ReadOptions options) throws IOException {
         try {
-            return new JepsenReader(source(TextSource.of(source, in)), keyed, byTime).readings();
+            return new JepsenReader(TextSource.of(source, in), options).recording();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** Reads a file with the options {@link ReadOptions#independent} and {@link ReadOptions#byTime}. */
+    public static Recording record(Path file, boolean keyed, boolean byTime) throws IOException {
+        return record(file, ReadOptions.DEFAULT.independent(keyed).byTime(byTime));
+    }
+
+    /** Reads a stream with the options {@link ReadOptions#independent} and {@link ReadOptions#byTime}. */
+    public static Recording record(String source, InputStream in, boolean keyed, boolean byTime) throws IOException {
+        return record(source, in, ReadOptions.DEFAULT.independent(keyed).byTime(byTime));
     }
 
     /**
@@ -142,60 +127,34 @@ public final class JepsenReader {
 
     /** Parses a history. {@code source} is its name in error messages. */
     public static History parse(String source, String text, boolean keyed) {
-        return new JepsenReader(source(TextSource.of(source, text)), keyed, false)
-                .readings()
-                .usual()
+        return new JepsenReader(TextSource.of(source, text), ReadOptions.DEFAULT.independent(keyed))
+                .recording()
                 .history();
     }
 
-    private Readings readings() {
-        OperationRecords.StrictEvents strict = null;
-        event.keepOthers();
+    private Recording recording() {
+        event.isRecord = true;
         boolean more = source.read(event);
-        if (more && OperationRecords.isOne(event)) {
-            OperationRecords.Events events = OperationRecords.of(source, event.detached(), warnings::putIfAbsent);
-            source = events.usual();
-            strict = events.strict();
-            more = source.read(event);
-        } else if (more && byTime) {
+        OperationRecords records = new OperationRecords(source, options);
+        if (more && records.isRecord(event)) {
+            return records.read(event);
+        }
+        String repeated = event.becomeEvent();
+        if (repeated != null) {
+            throw error("an event with " + source.field(repeated) + " twice");
+        }
+        if (more && options.isByTime) {
             source = SortedEvents.of(source, event.detached());
             more = source.read(event);
         }
-        event.forgetOthers();
-        Recording usual = recording(more);
-        return new Readings(
-                usual,
-                strict == null ? null : strictReading(strict),
-                warnings.values().stream().findFirst().orElse(null));
-    }
-
-    /** Returns null if the reading is malformed, and therefore not plausible. */
-    private Readings.@Nullable Strict strictReading(OperationRecords.StrictEvents strict) {
-        JepsenReader reader = new JepsenReader(strict.events(), keyed, false);
-        try {
-            return new Readings.Strict(
-                    reader.recording(reader.source.read(reader.event)),
-                    strict.doubt(),
-                    strict.addsSuccesses(),
-                    strict.isProbable());
-        } catch (EdnException e) {
-            return null;
-        }
-    }
-
-    /** Reads the remaining events. {@code hasEvent} says whether {@link #event} holds the first of them. */
-    private Recording recording(boolean hasEvent) {
-        for (boolean more = hasEvent; more; more = source.read(event)) {
+        for (; more; more = source.read(event)) {
             event();
         }
+        outcomes.finish();
         History history = recorder.history();
         List<String> remarks = new ArrayList<>(clock.remarks());
-        warnings.values().forEach(warning -> remarks.add("warning: " + warning));
+        remarks.addAll(unused.remarks());
         return new Recording(late ? KeyedValues.apart(history) : history, remarks);
-    }
-
-    private void warnAboutSuccess(String text) {
-        warnings.putIfAbsent(Outcome.OK, text);
     }
 
     private void event() {
@@ -219,14 +178,37 @@ public final class JepsenReader {
             return;
         }
         long nanos = clock.read(event);
-        switch (type) {
-            case "invoke" -> invoke(process, client, nanos);
-            case "ok" -> complete(process, client, Outcome.OK, nanos);
-            case "fail" -> complete(process, client, Outcome.FAIL, nanos);
-            case "info" -> complete(process, client, Outcome.UNKNOWN, nanos);
+        if (type.equals("invoke")) {
+            invoke(process, client, nanos);
+        } else {
+            complete(process, client, meaning(type), nanos);
+        }
+    }
+
+    /** Returns the outcome of a completion. An option decides unless Jepsen's type already rules out a success. */
+    private Meaning meaning(String type) {
+        OutcomeOption option = options.outcome;
+        if (option != null && option.uses("type")) {
+            return outcomes.stated(option, event.type, event.position);
+        }
+        return switch (type) {
+            case "ok" -> option == null ? Meaning.OK : outcomes.stated(option, option.valueIn(event), event.position);
+            case "fail" -> Meaning.FAIL;
+            case "info" -> Meaning.UNKNOWN;
             default ->
                 throw error(source.field("type") + " must be :invoke, :ok, :fail or :info, not "
                         + EdnWriter.excerpt(event.type));
+        };
+    }
+
+    private void noteUnused(boolean isFailure) {
+        for (int i = 0; i < event.others; i++) {
+            String name = event.names[i];
+            boolean isUsed = (isFailure && UnusedMembers.explainsFailure(name))
+                    || (options.outcome != null && options.outcome.uses(name));
+            if (!isUsed && event.values[i] != null) {
+                unused.add(name, event.position);
+            }
         }
     }
 
@@ -263,23 +245,26 @@ public final class JepsenReader {
         if (open.containsKey(process)) {
             throw error("process " + client + " invokes while its last operation is open" + clock.hint());
         }
-        boolean paired = keyed && !event.hasKey() && event.value != null;
-        late |= keyed && !event.hasKey() && event.value == null;
+        if (options.omitted.contains(RawEvent.text(event.function))) {
+            recorder.skipEvent();
+            open.put(process, new Open(OMITTED, false));
+            return;
+        }
+        noteUnused(false);
+        boolean paired = options.isKeyed && !event.hasKey() && event.value != null;
+        late |= options.isKeyed && !event.hasKey() && event.value == null;
         Object key = paired ? pair().get(0) : event.key;
         Object input = paired ? pair().get(1) : event.value;
         String function = function(isTransaction(input) ? Transaction.FUNCTION : null);
         int id = recorder.invoke(process, key, function, input, nanos);
         anyInvoked = true;
-        if (input instanceof Map) {
-            writtenMaps.add(input);
-        }
         if (!(client instanceof Long)) {
             recorder.name(id, client);
         }
         open.put(process, new Open(id, paired));
     }
 
-    private void complete(long process, Object client, Outcome outcome, long nanos) {
+    private void complete(long process, Object client, Meaning meaning, long nanos) {
         Open invoked = open.remove(process);
         if (invoked == null) {
             String remedy = anyInvoked
@@ -288,81 +273,43 @@ public final class JepsenReader {
                             + ", and if the events are out of order, use --by-time";
             throw error("process " + client + " completes an operation that it never invoked" + remedy);
         }
+        if (invoked.id == OMITTED) {
+            if (event.function != null && !options.omitted.contains(RawEvent.text(event.function))) {
+                throw error("process " + client + " completes an operation that it never invoked");
+            }
+            recorder.skipEvent();
+            return;
+        }
         Operation operation = recorder.operation(invoked.id);
         String function = function(operation.function());
         if (!operation.function().equals(function)) {
             throw error("process " + client + " invoked " + EdnWriter.excerpt(new Keyword(operation.function()))
                     + " and completes " + EdnWriter.excerpt(new Keyword(function)));
         }
+        Outcome outcome = meaning.outcome(function, operation.input());
+        noteUnused(meaning != Meaning.OK);
         if (outcome == Outcome.OK) {
-            Object answer = answer(operation, invoked.paired);
-            checkSuccess(operation, answer);
+            Object answer = meaning.output(function, answer(operation, invoked.paired));
+            rejectMisplacedResult(function, answer);
             recorder.complete(invoked.id, outcome, answer, nanos);
         } else {
             recorder.completeWithoutAnswer(invoked.id, outcome, lateInput(operation, invoked.paired), nanos);
         }
     }
 
-    /**
-     * Warns about an {@code ok} event that also reports an error. Jepsen defines that the type decides, and its clients
-     * attach harmless errors to successful operations. A JSON event is rejected if it states that it had no effect.
-     */
-    private void checkSuccess(Operation operation, @Nullable Object answer) {
-        boolean isWrite = operation.input() != null && RecordedResponse.UPDATES.contains(operation.function());
-        if (isWrite && answer instanceof Map && !writtenMaps.contains(answer)) {
-            event.set("output", answer);
-        }
-        Object flag = answer instanceof List<?> parts && !parts.isEmpty() ? parts.get(0) : answer;
-        boolean isSwap = operation.function().equals("cas") && !Boolean.FALSE.equals(flag);
-        if (event.extras.isEmpty() || !(isSwap || hasOutcomeField())) {
-            return;
-        }
-        FileFacts facts = new FileFacts(
-                Collections.singleton(operation.input()),
-                Set.of("ok"),
-                false,
-                Set.of(),
-                (function, member) ->
-                        OperationRecords.READS.contains(function) && OutcomeSignal.isEffectFlag(member.name()),
-                new TreeMap<>());
-        RecordedResponse response = new RecordedResponse(source, event, operation.function(), facts);
-        String denial = response.denialOfSuccess(answer);
-        if (denial == null) {
-            response.requireValue();
-            if (isSwap) {
-                checkSwap(response, answer);
+    /** Rejects an event that has the value of a read, or a false comparison, in the member of a record. */
+    private void rejectMisplacedResult(String function, @Nullable Object answer) {
+        for (int i = 0; i < event.others; i++) {
+            Object output = event.values[i];
+            boolean isResult = Meaning.isRead(function)
+                    ? answer == null && output != null
+                    : function.equals("cas") && Boolean.FALSE.equals(output) && !Boolean.FALSE.equals(answer);
+            boolean isOutcome = options.outcome != null && options.outcome.uses(event.names[i]);
+            if (isResult && !isOutcome && names.role(event.names[i]) == RecordMembers.Role.OUTPUT) {
+                throw error("the event has " + outcomes.describe(event.names[i], output) + "; put the result into "
+                        + source.field("value") + ", or name the member with --outcome");
             }
-            return;
         }
-        String cause = "an event of type ok also has " + denial;
-        String remedy = "use the type fail if the operation had no effect, and info if its outcome is unknown";
-        if (!(event.type instanceof Keyword) && response.deniesEffect()) {
-            throw error(cause + "; " + remedy + ", or remove the member");
-        }
-        warnAboutSuccess(error(cause).getMessage() + "; all such events count as successful, so " + remedy);
-    }
-
-    /**
-     * Handles an {@code ok} event of a compare-and-set with a member that may say that it did not swap. The type decides
-     * in Jepsen's convention, so only a JSON event whose value states a false comparison is rejected.
-     */
-    private void checkSwap(RecordedResponse response, @Nullable Object answer) {
-        RecordedResponse.Member doubt = response.doubtAboutSwap();
-        if (doubt == null) {
-            return;
-        }
-        String cause = response.text(doubt) + " in this cas of type ok may be the result of the comparison";
-        String remedy = "use the type fail or the value false if the comparison was false";
-        if (answer instanceof Map && UnknownMembers.statesMismatch(doubt) && !(event.type instanceof Keyword)) {
-            throw error(cause + "; " + remedy);
-        }
-        warnAboutSuccess(error(cause).getMessage() + "; all such events count as swaps, so " + remedy);
-    }
-
-    private boolean hasOutcomeField() {
-        return event.extras.entrySet().stream()
-                .filter(field -> field.getValue() != null && !"".equals(field.getValue()))
-                .anyMatch(field -> outcomeFields.computeIfAbsent(field.getKey(), OutcomeSignal::canContradictSuccess));
     }
 
     private @Nullable Object answer(Operation operation, boolean paired) {

@@ -92,7 +92,7 @@ public final class KeyedValues {
 
     private static @Nullable Object answer(Operation operation, List<?> keyed, @Nullable List<?> told) {
         if (told == null) {
-            return operation.output();
+            return operation.response();
         }
         if (!Objects.equals(told.get(0), keyed.get(0))) {
             throw new IllegalArgumentException("process " + operation.client() + " invoked on key "
@@ -103,7 +103,7 @@ public final class KeyedValues {
         return told.get(1);
     }
 
-    private static @Nullable List<?> pair(@Nullable Object value) {
+    static @Nullable List<?> pair(@Nullable Object value) {
         Object untagged = value instanceof Tagged tagged ? tagged.value() : value;
         return untagged instanceof List<?> list && list.size() == 2 ? list : null;
     }

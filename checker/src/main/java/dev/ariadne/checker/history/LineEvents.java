@@ -11,17 +11,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads events in Jepsen's text format. Each line has a process, a type, a function, a value and optionally an error,
  * separated by tabs. The format is used in {@code history.txt}, and in Jepsen's log after the logger name
- * {@code jepsen.util}.
+ * {@code jepsen.print}, which was {@code jepsen.util} before Jepsen 0.3.12.
  */
 final class LineEvents implements EventSource {
-    private static final String LOGGER = "jepsen.util";
-
     /** The number of characters needed to recognise a line as an event. */
     private static final int LOOK = 200;
 
     private static final String TYPE = ":(?:invoke|ok|fail|info)\\b";
     private static final Pattern EVENT = Pattern.compile("\\s*[\\w:.-]+\\s+" + TYPE);
-    private static final Pattern LOGGED = Pattern.compile(Pattern.quote(LOGGER) + "\\W+[\\w:.-]+\\s+" + TYPE);
+    private static final Pattern LOGGED = Pattern.compile("jepsen\\.(?:util|print)\\W+[\\w:.-]+\\s+" + TYPE);
+
+    /** Finds a line that Jepsen has logged. An EDN file can have such a text only in a comment or a string. */
+    private static final Pattern LOG_LINE =
+            Pattern.compile("(?m)^[^;\"\r\n]{0,99}?\\b(?:INFO|WARN|DEBUG)\\s[^\"\r\n]{0,199}?\\bjepsen[. ]");
 
     /** Matches the beginning of a line that is meant as an event, even if its type is misspelled. */
     private static final Pattern EVENT_LIKE = Pattern.compile("\\d+\\s+:\\w+\\s+:|[\\w:.-]+\\t:?\\w+\\t");
@@ -53,7 +55,11 @@ final class LineEvents implements EventSource {
         }
         boolean other = beginning.stripLeading().startsWith("{")
                 || beginning.stripLeading().startsWith("[{");
-        return !other && LOGGED.matcher(beginning).find() ? new LineEvents(text, true) : null;
+        // The messages of a long set-up can fill the beginning of a log.
+        boolean isLog = !other
+                && (LOGGED.matcher(beginning).find()
+                        || LOG_LINE.matcher(beginning).find());
+        return isLog ? new LineEvents(text, true) : null;
     }
 
     @Override
@@ -69,11 +75,15 @@ final class LineEvents implements EventSource {
     }
 
     private boolean readLogged(RawEvent event) {
-        if (!parser.find(LOGGER) || !parser.hasNext()) {
-            return false;
+        while (parser.find("jepsen.")) {
+            String logger = parser.rest("print".length());
+            if ((logger.startsWith("util") && parser.find("util"))
+                    || (logger.equals("print") && parser.find("print"))) {
+                var unused = parser.hasNext() && (parser.skip(':') || parser.skip('-'));
+                return parser.hasNext() && readLine(event);
+            }
         }
-        boolean marked = parser.skip(':') || parser.skip('-');
-        return marked && parser.hasNext() && readLine(event);
+        return false;
     }
 
     /** Returns false if the line continues the previous event's error message, or is an unrelated log message. */

@@ -17,7 +17,7 @@ final class NamedOperation extends Operation {
                 operation.function(),
                 operation.input(),
                 operation.outcome(),
-                operation.output(),
+                operation.response(),
                 operation.invoked(),
                 operation.completed());
         this.name = name;

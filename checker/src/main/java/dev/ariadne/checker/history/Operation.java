@@ -15,6 +15,9 @@ public sealed class Operation permits NamedOperation {
     /** The {@link #completedEvent} of an operation that never completed. */
     private static final int NEVER = -1;
 
+    /** The {@link #response} of a read whose record states that the key did not exist. */
+    static final Object MISSING_KEY = new Object();
+
     private final long process;
     private final @Nullable Object key;
     private final String function;
@@ -105,6 +108,17 @@ public sealed class Operation permits NamedOperation {
     }
 
     public @Nullable Object output() {
+        return output == MISSING_KEY ? null : output;
+    }
+
+    /** Returns whether this is a read whose record states that the key did not exist. Its output is then null. */
+    public boolean keyWasMissing() {
+        return output == MISSING_KEY;
+    }
+
+    /** Returns the output, or {@link #MISSING_KEY}. */
+    @Nullable
+    Object response() {
         return output;
     }
 
@@ -125,7 +139,7 @@ public sealed class Operation permits NamedOperation {
      * Returns the input, or the output if there is no input. Some clients record the argument only in the completion.
      */
     public @Nullable Object argument() {
-        return input == null ? output : input;
+        return input == null ? output() : input;
     }
 
     /**
@@ -203,7 +217,7 @@ public sealed class Operation permits NamedOperation {
     @Override
     public String toString() {
         return "Operation[process=" + process + ", key=" + key + ", function=" + function + ", input=" + input
-                + ", outcome=" + outcome + ", output=" + output + ", invoked=" + invoked() + ", completed="
+                + ", outcome=" + outcome + ", output=" + output() + ", invoked=" + invoked() + ", completed="
                 + completed() + "]";
     }
 }

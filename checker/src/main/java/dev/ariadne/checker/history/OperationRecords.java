@@ -1,414 +1,357 @@
 package dev.ariadne.checker.history;
 
-import com.google.common.collect.HashMultimap;
-import com.google.common.collect.SetMultimap;
+import static dev.ariadne.checker.history.RecordMembers.isEmpty;
+
+import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnWriter;
-import dev.ariadne.checker.edn.Keyword;
-import dev.ariadne.checker.history.RecordedResponse.FileFacts;
-import dev.ariadne.checker.history.RecordedResponse.Member;
+import dev.ariadne.checker.history.RecordMembers.Role;
+import dev.ariadne.checker.history.RecordMembers.Unknown;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts records that hold both a call and its return, such as porcupine's {@code Operation}, into pairs of events.
- * Each member of a record may have any of several common names, and the input and output may be nested objects.
- *
- * <p>{@link RecordedResponse} determines the outcome and the output. An operation without a return is indeterminate. A
- * client whose operations overlap counts as several clients.
+ * Reads records that hold both a call and its return, such as porcupine's {@code Operation}. {@link RecordMembers} has
+ * the names of their members, {@link RecordOutcomes} reads their outcomes, and {@link Timeline} orders them.
  */
 final class OperationRecords {
-    private static final List<String> PROCESS =
-            List.of("process", "client", "clientid", "worker", "workerid", "thread");
-    private static final List<String> FUNCTION =
-            List.of("f", "op", "function", "operation", "method", "command", "type");
-    private static final List<String> KEY = List.of("key", "k");
-    private static final List<String> INPUT = List.of("input", "value", "val", "v", "arg", "args", "argument");
-    private static final List<String> CALL = List.of("call", "start", "begin", "invoke", "invoked", "invocation");
-    private static final List<String> RETURN = List.of("return", "end", "finish", "complete", "completed", "stop");
-
-    private static final List<String> NAMES_OF_CALL = Stream.of(PROCESS, FUNCTION, KEY, INPUT, CALL, RETURN)
-            .flatMap(List::stream)
-            .toList();
-
-    /** Suffixes that the names of time members may have. */
-    private static final Pattern UNIT = Pattern.compile("(time|timestamp|ts|at|nanos|micros|millis|ns|us|ms)$");
-
-    static final List<String> READS = List.of("read", "get", "dequeue");
-
-    /** The names of outputs that programs also use for other things, such as a size or the details of a response. */
-    static final List<String> AMBIGUOUS_OUTPUT = List.of("response", "reply", "resp", "res", "out");
-
-    /** The events of the stricter reading, and the first ambiguity that distinguishes it. See {@link Readings}. */
-    record StrictEvents(EventSource events, String doubt, boolean addsSuccesses, boolean isProbable) {}
-
-    /** The events of both readings. */
-    record Events(EventSource usual, @Nullable StrictEvents strict) {}
-
-    /** The names under which a read has nothing but its value or its status. */
-    private static final List<String> PLAIN_VALUE =
-            List.of("value", "val", "v", "output", "result", "answer", "returned");
-
     private final EventSource source;
-    private final BiConsumer<Outcome, String> warnings;
+    private final ReadOptions options;
+    private final RecordMembers members;
+    private final RecordOutcomes outcomes;
+    private final UnusedMembers unused;
+    private final Timeline timeline;
+
+    /** Maps the names of functions in the file to their lower case. */
+    private final Map<String, String> functions = new HashMap<>();
+
+    /** The arguments that are objects. An output that equals one of them is data, and does not wrap a value. */
+    private final Set<Object> writtenObjects = new HashSet<>();
+
+    /** The reads that have returned an object, which can be interpreted only when all writes are known. */
+    private final List<RawEvent> postponed = new ArrayList<>();
 
     /**
-     * For each client, the last return time in each of its lanes. A lane is a sequence of operations that do not
-     * overlap.
+     * For each function, the error for its first record that may have its value in an unknown member. The error is null
+     * once a record has shown that the file uses the documented member.
      */
-    private final Map<Object, List<Long>> lanes = new LinkedHashMap<>();
+    private final Map<String, @Nullable EdnException> misplacedValues = new LinkedHashMap<>();
 
-    /** The {@link Timestamps#commonScale} of the file. */
-    private double timeScale = 1;
+    /** The first error of a read. It may be the program's way to report a missing key. */
+    private @Nullable String errorOfRead;
 
-    private OperationRecords(EventSource source, BiConsumer<Outcome, String> warnings) {
+    private long position;
+
+    OperationRecords(EventSource source, ReadOptions options) {
         this.source = source;
-        this.warnings = warnings;
+        this.options = options;
+        members = new RecordMembers(source);
+        outcomes = new RecordOutcomes(source, options);
+        unused = new UnusedMembers(source, options);
+        timeline = new Timeline(source, options.keepsSessions);
     }
 
-    /** Returns whether an event is such a record. The event must have collected its {@link RawEvent#others}. */
-    static boolean isOne(RawEvent event) {
-        return !"invoke".equals(RawEvent.name(event.type)) && timestamp(event, CALL) != null;
+    /** Returns whether the first object of a file is a record, and not an event. */
+    boolean isRecord(RawEvent first) {
+        boolean hasCall = false;
+        for (int i = 0; i < first.others; i++) {
+            if (first.names[i].equals("type") && "invoke".equals(RawEvent.name(first.values[i]))) {
+                return false;
+            }
+            hasCall |= members.role(first.names[i]) == Role.CALL && Timestamps.of(first.values[i]) != null;
+        }
+        return hasCall;
     }
 
-    /** Converts all records of {@code source}, from which {@code first} has already been read. */
-    static Events of(EventSource source, RawEvent first, BiConsumer<Outcome, String> warnings) {
-        List<RawEvent> records = new ArrayList<>();
-        RawEvent record = first;
+    /** Reads all records. {@code record} holds the first of them. */
+    Recording read(RawEvent record) {
         do {
-            records.add(record);
-            record = new RawEvent();
-            record.keepOthers();
+            add(record, false);
         } while (source.read(record));
-        return new OperationRecords(source, warnings).events(records);
-    }
-
-    private Events events(List<RawEvent> records) {
-        // Only calls determine the unit, because some programs give an unfinished operation a huge return time.
-        List<?> calls = records.stream().map(record -> timestamp(record, CALL)).toList();
-        boolean hasFractions = calls.stream().anyMatch(Double.class::isInstance)
-                || records.stream().anyMatch(record -> timestamp(record, RETURN) instanceof Double);
-        timeScale = Timestamps.commonScale(hasFractions, calls);
-        for (RawEvent record : records) {
-            record.time = time(record, CALL);
-            if (record.time == null) {
-                throw source.error(record.position, "the operation has no call time");
+        postponed.forEach(read -> add(read, true));
+        outcomes.finish();
+        for (EdnException error : misplacedValues.values()) {
+            if (error != null) {
+                throw error;
             }
         }
-        records.sort(Comparator.comparingLong(OperationRecords::call));
-        FileFacts facts = facts(records);
-        List<RecordedResponse> responses = responses(records, facts);
-        SetMultimap<String, Member> harmless = UnknownMembers.findHarmless(responses);
-        if (!harmless.isEmpty()) {
-            responses = responses(records, facts.withHarmless(harmless));
+        List<String> remarks = new ArrayList<>(unused.remarks());
+        if (errorOfRead != null) {
+            remarks.add("reads with an error, such as " + errorOfRead
+                    + ", are indeterminate; use --outcome if an error means that the key is missing");
         }
-        UnknownMembers.mark(responses);
-        EmptyErrors.mark(returned(records, responses));
-        responses.forEach(response -> facts.signals()
-                .computeIfAbsent(response.function(), any -> EnumSet.noneOf(OutcomeSignal.class))
-                .addAll(response.signals()));
-        List<Outcome> outcomes = new ArrayList<>();
-        SetMultimap<String, String> namesOfSuccess = HashMultimap.create();
-        for (int i = 0; i < records.size(); i++) {
-            RecordedResponse response = responses.get(i);
-            outcomes.add(end(records.get(i), response) == null ? response.outcomeWithoutReturn() : response.outcome());
-            if (outcomes.get(i) == Outcome.OK) {
-                namesOfSuccess.putAll(response.function(), response.namesOfSuccess());
+        History history = timeline.history();
+        return new Recording(options.isKeyed ? KeyedValues.apart(history) : history, remarks);
+    }
+
+    private void add(RawEvent record, boolean knowsAllWrites) {
+        position = record.position;
+        members.read(record);
+        boolean hasRequest = unwrapRequest();
+        String function = function();
+        if (options.omitted.contains(function) || Clients.isNemesis(members.get(Role.CLIENT))) {
+            return;
+        }
+        boolean isRead = Meaning.isRead(function);
+        Object input = isRead ? keyOfRead() : argument();
+        if (members.get(Role.OUTPUT) instanceof Map<?, ?> parts) {
+            boolean hasValue = members.has(parts, Role.VALUE);
+            if (isRead && !knowsAllWrites && !(hasRequest && hasValue)) {
+                postponed.add(record.detached());
+                return;
+            }
+            boolean mayBeData = isRead && (function.equals("range") || !writtenObjects.isEmpty());
+            if (!writtenObjects.contains(parts) && (hasValue || !mayBeData)) {
+                members.unwrap(Role.OUTPUT, parts);
             }
         }
-        EventSource usual = events(records, responses, outcomes);
-        boolean lacksSuccess = lacksSuccess(responses, outcomes);
-        String possibleSuccess = null;
-        String possibleFailure = null;
-        for (int i = 0; i < records.size(); i++) {
-            RecordedResponse response = responses.get(i);
-            String warning = response.warning(outcomes.get(i));
-            if (warning != null) {
-                warnings.accept(outcomes.get(i), warning);
-            }
-            if (outcomes.get(i) == Outcome.UNKNOWN
-                    && response.mayHaveSucceeded(namesOfSuccess.get(response.function()))
-                    && end(records.get(i), response) != null) {
-                outcomes.set(i, Outcome.OK);
-                possibleSuccess = possibleSuccess == null ? response.doubt() : possibleSuccess;
-            } else if (response.mayHaveFailed()) {
-                outcomes.set(i, Outcome.FAIL);
-                possibleFailure = possibleFailure == null ? response.doubt() : possibleFailure;
-            }
+        Number call = time(Role.CALL);
+        if (call == null) {
+            throw error("the operation has no call time");
         }
-        boolean addsSuccesses = possibleSuccess != null;
-        String doubt = addsSuccesses ? possibleSuccess : possibleFailure;
-        if (doubt == null) {
-            return new Events(usual, null);
+        Number end = returnTime(call);
+        Meaning meaning = meaning(record, function, input, end, hasRequest);
+        Outcome outcome = meaning.outcome(function, input);
+        Object output = null;
+        if (outcome == Outcome.OK) {
+            output = meaning == Meaning.OK ? output(function) : meaning.output(function, null);
         }
-        return new Events(
-                usual, new StrictEvents(events(records, responses, outcomes), doubt, addsSuccesses, lacksSuccess));
-    }
-
-    /** Returns whether reads have returned written values, but none of those reads or no update counts as successful. */
-    private static boolean lacksSuccess(List<RecordedResponse> responses, List<Outcome> outcomes) {
-        boolean hasRead = false;
-        boolean hasUpdate = false;
-        for (int i = 0; i < responses.size(); i++) {
-            if (outcomes.get(i) == Outcome.OK) {
-                hasRead |= responses.get(i).returnsWrittenValue();
-                hasUpdate |= !READS.contains(responses.get(i).function());
-            }
+        if (function.equals("cas") && meaning != Meaning.OK && meaning != Meaning.UNKNOWN) {
+            misplacedValues.put(function, null); // the outcome states the result of the comparison
         }
-        return !(hasRead && hasUpdate) && responses.stream().anyMatch(RecordedResponse::returnsWrittenValue);
-    }
-
-    private List<RecordedResponse> returned(List<RawEvent> records, List<RecordedResponse> responses) {
-        return IntStream.range(0, records.size())
-                .filter(i -> end(records.get(i), responses.get(i)) != null)
-                .mapToObj(responses::get)
-                .toList();
-    }
-
-    private EventSource events(List<RawEvent> records, List<RecordedResponse> responses, List<Outcome> outcomes) {
-        lanes.clear();
-        List<RawEvent> events = new ArrayList<>();
-        for (int i = 0; i < records.size(); i++) {
-            add(records.get(i), responses.get(i), outcomes.get(i), events);
+        noteUnused();
+        if (options.isKeyed && members.get(Role.KEY) == null) {
+            requirePair(input == null ? output : input, outcome);
         }
-        return SortedEvents.of(source, events);
+        boolean hasEnd = end != null && (outcome != Outcome.UNKNOWN || !Timestamps.isNever(end));
+        Number completed = hasEnd ? end : outcome == Outcome.FAIL ? call : null;
+        timeline.add(
+                new Timeline.Call(position, client(), members.get(Role.KEY), function, input, outcome, output),
+                call,
+                completed);
     }
 
-    private List<RecordedResponse> responses(List<RawEvent> records, FileFacts facts) {
-        return records.stream()
-                .map(record -> new RecordedResponse(source, record, function(record, members(record)), facts))
-                .toList();
-    }
-
-    private static long call(RawEvent record) {
-        return (Long) Objects.requireNonNull(record.time);
-    }
-
-    private FileFacts facts(List<RawEvent> records) {
-        Set<Object> written = new HashSet<>();
-        Set<Object> results = new HashSet<>();
-        List<RawEvent> reads = new ArrayList<>();
-        for (RawEvent record : records) {
-            Map<String, Object> members = members(record);
-            String function = function(record, members);
-            if (READS.contains(function)) {
-                reads.add(record);
+    /** Replaces an input with its parts if it is a request, and not a value to store. */
+    private boolean unwrapRequest() {
+        if (members.get(Role.INPUT) instanceof Map<?, ?> parts) {
+            String function = RawEvent.name(members.get(Role.FUNCTION));
+            if (function == null || isEventType(function)) {
+                members.discard(Role.FUNCTION);
+                members.unwrap(Role.INPUT, parts);
+                return true;
             }
-            Object input = READS.contains(function) ? null : find(members, INPUT);
-            if (input != null) {
-                written.add(input);
-            }
-            if (function.equals("cas") && input instanceof List<?> pair) {
-                written.addAll(pair);
-            }
-            Object result = find(record.others, RecordedResponse.RESULT);
-            if (RecordedResponse.UPDATES.contains(function) && (result instanceof Long || result instanceof String)) {
-                results.add(result);
+            if (!members.has(Role.KEY) && members.has(parts, Role.KEY)) {
+                members.unwrap(Role.INPUT, parts);
+                return true;
             }
         }
-        results.removeAll(written);
-        if (results.stream().anyMatch(result -> OutcomeSignal.ofStatus(result) == OutcomeSignal.UNCLEAR)) {
-            results.clear();
-        }
-        boolean readsReturnNoMaps = !written.isEmpty() && written.stream().noneMatch(Map.class::isInstance);
-        return new FileFacts(
-                written,
-                results,
-                readsReturnNoMaps,
-                notOutputs(reads, written),
-                (function, member) -> false,
-                new TreeMap<>());
+        return false;
     }
 
-    /** Returns the ambiguous names that never hold the value of a read, if the reads have their values elsewhere. */
-    private static Set<String> notOutputs(List<RawEvent> reads, Set<Object> written) {
-        Set<String> names = new HashSet<>();
-        boolean hasPlainValue = reads.stream()
-                .map(read -> find(read.others, PLAIN_VALUE))
-                .anyMatch(value -> written.contains(value)
-                        || (!OutcomeSignal.isEmpty(value) && OutcomeSignal.ofStatus(value) == OutcomeSignal.UNCLEAR));
-        if (hasPlainValue) {
-            for (String name : AMBIGUOUS_OUTPUT) {
-                List<Object> contents = reads.stream()
-                        .filter(read -> read.others.containsKey(name))
-                        .map(read -> read.others.get(name))
-                        .toList();
-                // A plain "response" is a read's value even if no operation has written it.
-                boolean isValue = contents.stream()
-                        .anyMatch(content -> RecordedResponse.holdsValue(content, written)
-                                || (name.equals("response") && !(content instanceof Map)));
-                if (!contents.isEmpty() && !isValue) {
-                    names.add(name);
-                }
-            }
-        }
-        return names;
-    }
-
-    /** Returns whether a member with this normalized name belongs to the call, and not to the response. */
-    static boolean describesCall(String name) {
-        return NAMES_OF_CALL.contains(name);
-    }
-
-    /** Returns the argument of an operation. A read may have its result in the same member. */
-    static @Nullable Object input(RawEvent record) {
-        return find(members(record), INPUT);
-    }
-
-    /** Returns a record's members, with the parts of its input if that is a request instead of a value to store. */
-    private static Map<String, Object> members(RawEvent record) {
-        Map<String, Object> members = new LinkedHashMap<>(record.others);
-        if (find(members, INPUT) instanceof Map<?, ?> input) {
-            Map<String, Object> parts = new LinkedHashMap<>();
-            input.forEach((name, part) -> parts.put(normal(name), part));
-            String function = functionName(members);
-            boolean isRequest = function == null
-                    || (READS.contains(function) && find(members, RecordedResponse.VALUE) == null)
-                    || INPUT.stream().anyMatch(parts::containsKey)
-                    || (find(members, KEY) == null && find(parts, KEY) != null);
-            if (isRequest) {
-                members.keySet().removeAll(INPUT);
-                parts.forEach(members::putIfAbsent);
-            }
-        }
-        return members;
-    }
-
-    /** Returns the return time of an operation, or null if it has not returned. */
-    private @Nullable Long end(RawEvent record, RecordedResponse response) {
-        long begin = call(record);
-        Long end = time(record, RETURN);
-        // Go writes zero for a missing time, and porcupine's users give an unfinished operation the largest time.
-        if (end == null || (end <= 0 && begin > 0) || (end == Long.MAX_VALUE && !response.hasEnded())) {
-            return null;
-        }
-        if (end < begin) {
-            throw source.error(
-                    record.position, "an operation that returns at " + end + ", before its call at " + begin);
-        }
-        return end;
-    }
-
-    private void add(RawEvent record, RecordedResponse response, Outcome outcome, List<RawEvent> events) {
-        Map<String, Object> members = members(record);
-        String function = response.function();
-        long begin = call(record);
-        Long end = end(record, response);
-        String type = switch (outcome) {
-            case OK -> "ok";
-            case FAIL -> "fail";
-            case UNKNOWN -> "info";
+    private static boolean isEventType(String name) {
+        return switch (name) {
+            case "invoke", "ok", "fail", "info" -> true;
+            default -> false;
         };
-        RawEvent call = event(record, members, function, "invoke", begin);
-        Object client = lane(find(members, PROCESS), begin, end == null || type.equals("info") ? Long.MAX_VALUE : end);
-        call.set("process", client);
-        call.value = READS.contains(function) ? null : find(members, INPUT);
-        events.add(call);
-        if (end != null) {
-            RawEvent completion = event(record, members, function, type, end);
-            completion.set("process", client);
-            completion.value = type.equals("ok") ? response.output(find(members, INPUT)) : call.value;
-            events.add(completion);
-        }
     }
 
-    private static RawEvent event(
-            RawEvent record, Map<String, Object> members, String function, String type, long time) {
-        RawEvent event = new RawEvent();
-        event.clear(record.position);
-        event.type = new Keyword(type);
-        event.function = function;
-        event.time = time;
-        if (members.containsKey("key") || members.containsKey("k")) {
-            event.set("key", find(members, KEY));
+    private String function() {
+        String name = RawEvent.name(members.get(Role.FUNCTION));
+        if (name == null || isEventType(name)) {
+            throw error("an operation needs a function name, such as \"op\":\"put\", not "
+                    + EdnWriter.excerpt(members.get(Role.FUNCTION)));
         }
-        return event;
+        return functions.computeIfAbsent(name, any -> any.toLowerCase(Locale.ROOT));
     }
 
-    private String function(RawEvent record, Map<String, Object> members) {
-        String function = functionName(members);
-        if (function != null) {
-            return function;
+    private Object client() {
+        Object recorded = members.get(Role.CLIENT);
+        Object client = recorded == null ? "client" : Clients.client(recorded);
+        if (client instanceof Long || (client != null && Clients.isName(client))) {
+            return client;
         }
-        throw source.error(
-                record.position,
-                "an operation needs a function name, such as \"op\":\"put\", not "
-                        + EdnWriter.excerpt(find(members, FUNCTION)));
+        throw error("the client must be an integer or a name, not " + EdnWriter.excerpt(recorded));
     }
 
-    private static @Nullable String functionName(Map<String, Object> members) {
-        for (String name : FUNCTION) {
-            String function = RawEvent.name(members.get(name));
-            if (function != null && !JepsenReader.TYPES.contains(function)) {
-                return function.toLowerCase(Locale.ROOT);
+    /** Returns the input of a read if it is {@code [key nil]}, as in Jepsen's histories of several keys. */
+    private @Nullable Object keyOfRead() {
+        List<?> pair = KeyedValues.pair(members.get(Role.INPUT));
+        return pair != null && pair.get(1) == null ? pair : null;
+    }
+
+    private @Nullable Object argument() {
+        Object argument = members.get(Role.INPUT);
+        if (argument == null) {
+            argument = members.get(Role.VALUE);
+        } else if (!isEmpty(members.get(Role.VALUE)) && !argument.equals(members.get(Role.VALUE))) {
+            members.discard(Role.VALUE);
+        }
+        if (argument instanceof Map) {
+            writtenObjects.add(argument);
+        }
+        return argument;
+    }
+
+    private @Nullable Number time(Role role) {
+        Object recorded = members.get(role);
+        Number time = Timestamps.number(recorded);
+        if (time == null && recorded != null && !"".equals(recorded)) {
+            throw error(
+                    outcomes.describe(members.path(role), recorded) + " is neither a number nor a date with a time");
+        }
+        return time;
+    }
+
+    /** Returns null if the operation has not returned. Go writes zero for a missing time. */
+    private @Nullable Number returnTime(Number call) {
+        Number end = time(Role.RETURN);
+        boolean isUnset = end != null && end.doubleValue() <= 0 && end.doubleValue() < call.doubleValue();
+        return isUnset && call.doubleValue() >= 0 ? null : end;
+    }
+
+    private Meaning meaning(
+            RawEvent record, String function, @Nullable Object input, @Nullable Number end, boolean hasRequest) {
+        // Porcupine's users give an unfinished operation the largest time.
+        boolean hasReturn = end != null && !Timestamps.isNever(end);
+        Meaning stated = outcomes.stated(record, members, function, hasReturn);
+        boolean isRead = Meaning.isRead(function);
+        if (isRead && !hasRequest && input == null && !isEmpty(members.get(Role.INPUT))) {
+            members.discard(Role.INPUT);
+        }
+        if (!isRead && !usesOutput(function, input)) {
+            members.discard(Role.OUTPUT);
+        }
+        if (!(members.get(Role.FOUND) instanceof Boolean) || function.equals("delete")) {
+            members.discard(Role.FOUND);
+        }
+        if (stated == null) {
+            return hasReturn ? outcomes.implied(members, position) : Meaning.UNKNOWN;
+        }
+        if (end == null && stated.outcome(function, input) == Outcome.OK) {
+            throw error("the operation has a response but no return time; add " + source.field("return"));
+        }
+        if (isRead && errorOfRead == null && isEmpty(members.get(Role.STATUS)) && !isEmpty(members.get(Role.ERROR))) {
+            errorOfRead = EdnWriter.excerpt(members.get(Role.ERROR));
+        }
+        return stated;
+    }
+
+    /** Returns false if the models would ignore the output of an update, although it may report a failure. */
+    private boolean usesOutput(String function, @Nullable Object input) {
+        Object output = members.get(Role.OUTPUT);
+        if (output == null || output.equals(input) || Boolean.TRUE.equals(output)) {
+            return true;
+        }
+        return switch (function) {
+            case "put", "write", "append", "enqueue", "acquire", "release" ->
+                isEmpty(output) && !Boolean.FALSE.equals(output);
+            case "add", "remove", "delete" -> isEmpty(output);
+            default -> true;
+        };
+    }
+
+    /** Returns the output of a successful operation. */
+    private @Nullable Object output(String function) {
+        if (Meaning.isRead(function)) {
+            return valueOfRead(function);
+        }
+        Object output = members.get(Role.OUTPUT);
+        if (function.equals("cas")) {
+            return resultOfComparison(output);
+        }
+        if (function.equals("write")) {
+            requireValue(function, members.has(Role.INPUT) || members.has(Role.VALUE), "input");
+        }
+        return output;
+    }
+
+    private @Nullable Object valueOfRead(String function) {
+        Object output = members.get(Role.OUTPUT);
+        Object value = members.get(Role.VALUE);
+        if (output != null && !isEmpty(value) && !output.equals(value)) {
+            throw error("the read has both " + outcomes.describe(members.path(Role.OUTPUT), output) + " and "
+                    + outcomes.describe(members.path(Role.VALUE), value)
+                    + "; remove the member that is not its result, or name that member with --outcome");
+        }
+        // Next to an output, an empty value is the unused argument of the read.
+        Object read = output != null || (members.has(Role.OUTPUT) && "".equals(value)) ? output : value;
+        if (Boolean.FALSE.equals(members.get(Role.FOUND))) {
+            if (!isEmpty(read)) {
+                throw error("the read has a value and " + outcomes.describe(members.path(Role.FOUND), false)
+                        + "; remove the member that is wrong");
+            }
+            return Operation.MISSING_KEY;
+        }
+        requireValue(function, members.has(Role.OUTPUT) || !isEmpty(value), "output");
+        return read;
+    }
+
+    private Object resultOfComparison(@Nullable Object output) {
+        if (output == null || "".equals(output)) {
+            if (members.unknown.stream().anyMatch(OperationRecords::mayBeFlag)) {
+                requireValue("cas", false, "swapped");
+            }
+            return true;
+        }
+        misplacedValues.put("cas", null);
+        if (output instanceof Boolean || output instanceof List) {
+            return output;
+        }
+        boolean isBit = output instanceof Long number && (number == 0 || number == 1);
+        if (isBit && members.path(Role.OUTPUT).toLowerCase(Locale.ROOT).endsWith("swapped")) {
+            return !isEmpty(output);
+        }
+        throw error("the result of a cas must be true or false, not "
+                + outcomes.describe(members.path(Role.OUTPUT), output) + "; add " + source.field("swapped")
+                + ", or name the member with --outcome");
+    }
+
+    private static boolean mayBeFlag(Unknown member) {
+        return member.value() instanceof Boolean || Long.valueOf(0).equals(member.value());
+    }
+
+    /** Notes whether a record has its value in the documented member, or may have it in an unknown one. */
+    private void requireValue(String function, boolean isDocumented, String member) {
+        if (isDocumented) {
+            misplacedValues.put(function, null);
+        } else if (!misplacedValues.containsKey(function)) {
+            List<String> names = members.unknown.stream()
+                    .filter(each -> each.value() != null)
+                    .map(each -> source.field(each.name()))
+                    .toList();
+            if (!names.isEmpty()) {
+                misplacedValues.put(
+                        function,
+                        error("no " + function + " has the member " + source.field(member) + ", and this one has "
+                                + String.join(", ", names)
+                                + "; add that member, or rename the one that has its value"));
             }
         }
-        return null;
     }
 
-    /** Returns the client's name, with a number appended if an earlier operation of that client is still running. */
-    private Object lane(@Nullable Object client, long begin, long end) {
-        Object base = client == null ? "client" : client;
-        List<Long> ends = lanes.computeIfAbsent(base, unused -> new ArrayList<>());
-        int lane = 0;
-        while (lane < ends.size() && ends.get(lane) > begin) {
-            lane++;
+    private void noteUnused() {
+        for (int i = 0; i < members.unknown.size(); i++) {
+            outcomes.note(members.unknown.get(i));
+            unused.add(members.unknown.get(i).name(), position);
         }
-        if (lane == ends.size()) {
-            ends.add(end);
-        } else {
-            ends.set(lane, end);
+        if (members.get(Role.METADATA) != null) {
+            unused.add(members.path(Role.METADATA), position);
         }
-        String name = base instanceof Long ? base.toString() : EdnWriter.excerpt(base);
-        return lane == 0 ? base : name + "/" + (lane + 1);
     }
 
-    /** Normalizes a member's name by removing its namespace and separators and converting it to lower case. */
-    static String normal(@Nullable Object field) {
-        String name = String.valueOf(RawEvent.name(field));
-        return name.substring(name.lastIndexOf('/') + 1)
-                .replace("_", "")
-                .replace("-", "")
-                .toLowerCase(Locale.ROOT);
-    }
-
-    private static @Nullable Object find(Map<String, Object> members, List<String> names) {
-        for (String name : names) {
-            if (members.get(name) != null) {
-                return members.get(name);
-            }
+    private void requirePair(@Nullable Object value, Outcome outcome) {
+        if (KeyedValues.pair(value) == null && (value != null || outcome == Outcome.OK)) {
+            throw error("the operation needs a " + source.field("key") + ", or a pair [key value] as its value");
         }
-        return null;
     }
 
-    private @Nullable Long time(RawEvent record, List<String> names) {
-        return Timestamps.of(timestamp(record, names), timeScale);
-    }
-
-    /** Returns the value of the first member that has one of the names and holds a timestamp. */
-    private static @Nullable Object timestamp(RawEvent record, List<String> names) {
-        for (Map.Entry<String, Object> member : record.others.entrySet()) {
-            String name = member.getKey();
-            while (!names.contains(name) && UNIT.matcher(name).find()) {
-                name = UNIT.matcher(name).replaceFirst("");
-            }
-            if (names.contains(name) && Timestamps.of(member.getValue()) != null) {
-                return member.getValue();
-            }
-        }
-        return null;
+    private EdnException error(String cause) {
+        return source.error(position, cause);
     }
 }

@@ -25,8 +25,8 @@ public record OutcomeCounts(int succeeded, int failed, int indeterminate) {
     @Internal
     public String text(String noun) {
         int total = succeeded + failed + indeterminate;
-        return total + " " + noun + (total == 1 ? ": " : "s: ") + succeeded + " succeeded, " + failed + " failed, "
-                + indeterminate + " indeterminate";
+        return "%s %s%s: %s succeeded, %s failed, %s indeterminate"
+                .formatted(total, noun, total == 1 ? "" : "s", succeeded, failed, indeterminate);
     }
 
     /** Returns the members of a JSON object. */

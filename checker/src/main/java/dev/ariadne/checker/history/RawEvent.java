@@ -2,11 +2,10 @@ package dev.ariadne.checker.history;
 
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.edn.Symbol;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** An event as read from a file, before validation. One instance is reused for all events. */
+/** An event or a record as read from a file, before validation. One instance is reused for all of them. */
 final class RawEvent {
     /** The event's position in the file. */
     long position;
@@ -32,50 +31,19 @@ final class RawEvent {
     @Nullable
     Object index;
 
-    /** All fields by their {@link OperationRecords#normal} names. Filled only after {@link #keepOthers}. */
-    Map<String, Object> others = Map.of();
+    /** Whether the variables above stay empty, so that all members are among the others. */
+    boolean isRecord;
 
-    /** The fields that have no variable above, by their names in the file. Their values may be null. */
-    Map<String, @Nullable Object> extras = Map.of();
+    /** The number of other members. The arrays hold their names and values, in the order of the file. */
+    int others;
 
-    private boolean keepsOthers;
+    String[] names = {};
 
-    /** A bit mask with one bit for each field that has been set. */
+    @Nullable
+    Object[] values = {};
+
+    /** A bit mask with one bit for each variable that has been set. */
     private int set;
-
-    /** Starts collecting all fields, including unknown ones, in {@link #others}. */
-    void keepOthers() {
-        others = new LinkedHashMap<>();
-        keepsOthers = true;
-    }
-
-    /** Stops collecting fields in {@link #others}. */
-    void forgetOthers() {
-        others = Map.of();
-        keepsOthers = false;
-    }
-
-    /** Returns a copy that stays valid when this instance is reused. */
-    RawEvent detached() {
-        RawEvent copy = new RawEvent();
-        copy.copyOf(this);
-        copy.others = others;
-        return copy;
-    }
-
-    /** Copies the fields of {@code other}, except {@link #others}. */
-    void copyOf(RawEvent other) {
-        position = other.position;
-        process = other.process;
-        type = other.type;
-        function = other.function;
-        key = other.key;
-        value = other.value;
-        time = other.time;
-        index = other.index;
-        extras = other.extras;
-        set = other.set;
-    }
 
     void clear(long start) {
         position = start;
@@ -86,62 +54,104 @@ final class RawEvent {
         value = null;
         time = null;
         index = null;
-        extras = Map.of();
+        others = 0;
         set = 0;
     }
 
-    /** Sets a field. Returns false if it is a standard field that was already set. */
-    boolean set(@Nullable Object field, @Nullable Object content) {
-        if (keepsOthers && content != null) {
-            others.put(OperationRecords.normal(field), content);
+    /** Turns a record into an event. Returns the name of a member that it has twice, or null. */
+    @Nullable
+    String becomeEvent() {
+        RawEvent record = detached();
+        isRecord = false;
+        clear(position);
+        for (int i = 0; i < record.others; i++) {
+            if (!set(record.names[i], record.values[i])) {
+                return record.names[i];
+            }
         }
-        int bit;
-        switch (String.valueOf(name(field))) {
-            case "process" -> {
-                bit = 1;
-                process = content;
+        return null;
+    }
+
+    /** Returns a copy that stays valid when this instance is reused. */
+    RawEvent detached() {
+        RawEvent copy = new RawEvent();
+        copy.copyOf(this);
+        copy.names = Arrays.copyOf(names, others);
+        copy.values = Arrays.copyOf(values, others);
+        return copy;
+    }
+
+    /** Copies the members of {@code other}, and shares its arrays. */
+    void copyOf(RawEvent other) {
+        position = other.position;
+        process = other.process;
+        type = other.type;
+        function = other.function;
+        key = other.key;
+        value = other.value;
+        time = other.time;
+        index = other.index;
+        others = other.others;
+        names = other.names;
+        values = other.values;
+        set = other.set;
+    }
+
+    /** Sets a member. Returns false if its variable was already set. */
+    boolean set(String field, @Nullable Object content) {
+        int bit = isRecord ? 0 : setVariable(field, content);
+        if (bit == 0) {
+            if (others == names.length) {
+                names = Arrays.copyOf(names, 2 * others + 2);
+                values = Arrays.copyOf(values, names.length);
             }
-            case "type" -> {
-                bit = 1 << 1;
-                type = content;
-            }
-            case "f" -> {
-                bit = 1 << 2;
-                function = content;
-            }
-            case "key" -> {
-                bit = 1 << 3;
-                key = content;
-            }
-            case "value" -> {
-                bit = 1 << 4;
-                value = content;
-            }
-            case "time" -> {
-                bit = 1 << 5;
-                time = content;
-            }
-            case "index" -> {
-                bit = 1 << 6;
-                index = content;
-            }
-            default -> {
-                bit = 0;
-                extras = extras.isEmpty() ? new LinkedHashMap<>() : extras;
-                extras.put(String.valueOf(name(field)), content);
-            }
+            names[others] = field;
+            values[others++] = content;
         }
         boolean isNew = (set & bit) == 0;
         set |= bit;
         return isNew;
     }
 
-    boolean hasProcess() {
-        return (set & 1) != 0;
+    /** Returns the bit of the variable, or 0 if the member has no variable. */
+    private int setVariable(String field, @Nullable Object content) {
+        switch (field) {
+            case "process" -> {
+                process = content;
+                return 1;
+            }
+            case "type" -> {
+                type = content;
+                return 1 << 1;
+            }
+            case "f" -> {
+                function = content;
+                return 1 << 2;
+            }
+            case "key" -> {
+                key = content;
+                return 1 << 3;
+            }
+            case "value" -> {
+                value = content;
+                return 1 << 4;
+            }
+            case "time" -> {
+                time = content;
+                return 1 << 5;
+            }
+            case "index" -> {
+                index = content;
+                return 1 << 6;
+            }
+            default -> {
+                return 0;
+            }
+        }
     }
 
-    boolean hasValue() {
-        return (set & 1 << 4) != 0;
+    boolean hasProcess() {
+        return (set & 1) != 0;
     }
 
     boolean hasKey() {
@@ -150,12 +160,18 @@ final class RawEvent {
 
     /** Returns the text of a keyword, symbol or string, or null for any other value. */
     static @Nullable String name(@Nullable Object value) {
+        if (value instanceof String string) {
+            return string;
+        }
         if (value instanceof Keyword keyword) {
             return keyword.name();
         }
-        if (value instanceof Symbol symbol) {
-            return symbol.name();
-        }
-        return value instanceof String string ? string : null;
+        return value instanceof Symbol symbol ? symbol.name() : null;
+    }
+
+    /** Returns the {@link #name} of a value, or else its usual string. */
+    static String text(@Nullable Object value) {
+        String name = name(value);
+        return name == null ? String.valueOf(value) : name;
     }
 }

@@ -42,11 +42,6 @@ final class SortedEvents implements EventSource {
         List<?> times = events.stream().map(each -> each.time).toList();
         double scale = Timestamps.commonScale(times.stream().anyMatch(Double.class::isInstance), times);
         events.forEach(each -> each.time = Timestamps.of(each.time, scale));
-        return of(source, events);
-    }
-
-    /** Sorts events that were read from {@code source}. */
-    static EventSource of(EventSource source, List<RawEvent> events) {
         events.sort(Comparator.comparingLong(SortedEvents::time));
         return new SortedEvents(source, new Ties().resolve(events));
     }

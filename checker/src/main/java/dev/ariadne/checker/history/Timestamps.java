@@ -1,5 +1,6 @@
 package dev.ariadne.checker.history;
 
+import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -28,6 +29,20 @@ final class Timestamps {
         return time instanceof String text ? parsed(text.strip()) : null;
     }
 
+    /** Returns a timestamp as a {@code Long} or a {@code Double}, or null if the value is not a timestamp. */
+    static @Nullable Number number(@Nullable Object time) {
+        if (time instanceof Long || time instanceof Double) {
+            return (Number) time;
+        }
+        // JavaScript rounds the largest long up, and Go may use the largest unsigned one.
+        return time instanceof BigInteger large && large.signum() > 0 ? Long.valueOf(Long.MAX_VALUE) : of(time);
+    }
+
+    /** Returns whether a time is the largest one, which marks an operation that has not returned. */
+    static boolean isNever(Number time) {
+        return time.longValue() == Long.MAX_VALUE;
+    }
+
     /** Like {@link #of(Object)}, and multiplies a number by the {@link #commonScale} of its file. */
     static @Nullable Long of(@Nullable Object time, double scale) {
         boolean isScaled = time instanceof Double || (time instanceof Long && scale != 1);
@@ -52,7 +67,7 @@ final class Timestamps {
     }
 
     /** Treats a time as seconds, or as the largest smaller unit in which it does not overflow. */
-    private static double scale(double time) {
+    static double scale(double time) {
         double scale = NANOS;
         while (scale > 1 && time * scale >= NANOS_MAX) {
             scale /= 1e3;

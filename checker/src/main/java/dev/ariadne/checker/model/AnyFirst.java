@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param empty the model of a new, empty object
  * @param candidates returns one model per candidate state; if the operations are linearizable from any state, they are
  *     linearizable from one of these
+ * @param withNilAsAbsent see {@link Model#withNilAsAbsent}
  */
 @Internal
-public record AnyFirst<S>(Model<S> empty, Function<List<Operation>, List<Model<S>>> candidates) implements Model<S> {
+public record AnyFirst<S>(
+        Model<S> empty,
+        Function<List<Operation>, List<Model<S>>> candidates,
+        @Nullable Model<S> withNilAsAbsent) implements Model<S> {
     @Override
     public List<Partition> partitions(History history) {
         return empty.partitions(history).stream()

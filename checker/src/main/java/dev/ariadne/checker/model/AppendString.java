@@ -1,7 +1,6 @@
 package dev.ariadne.checker.model;
 
 import dev.ariadne.checker.history.Operation;
-import dev.ariadne.checker.model.ModelOptions.NilRead;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +33,6 @@ record AppendString(String initial, ModelOptions options) implements TextModel {
         if (operation.output() != null) {
             return Edit.read(ModelErrors.string(operation, operation.output()));
         }
-        return operation.ok() && options.nilRead() == NilRead.ABSENT ? Edit.read("") : Edit.NONE;
+        return options.foundNothing(operation) ? Edit.read("") : Edit.NONE;
     }
 }

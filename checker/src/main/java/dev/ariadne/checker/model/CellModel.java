@@ -11,6 +11,12 @@ public interface CellModel extends Model<Cell> {
     Access access(Operation operation);
 
     @Override
+    default boolean observes(Operation operation) {
+        Access access = access(operation);
+        return operation.ok() && (access.requires() != null || access.refuses() != null);
+    }
+
+    @Override
     default @Nullable Cell step(Cell state, Operation operation) {
         return access(operation).step(state);
     }

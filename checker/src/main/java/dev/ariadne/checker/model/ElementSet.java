@@ -32,6 +32,17 @@ final class ElementSet implements SetModel<PersistentMap> {
     }
 
     @Override
+    public @Nullable Model<PersistentMap> withNilAsAbsent() {
+        return options.nilRead() == NilRead.UNSTATED ? new ElementSet(first, options.withNilAsAbsent()) : null;
+    }
+
+    @Override
+    public boolean observes(Operation operation) {
+        Change change = change(operation);
+        return change == null ? read(operation).sees() != null : change.changes() != null;
+    }
+
+    @Override
     public PersistentMap initial() {
         return initial;
     }
@@ -67,7 +78,7 @@ final class ElementSet implements SetModel<PersistentMap> {
         if (operation.output() != null) {
             throw ModelErrors.value(operation, "a set or a list as its output", operation.output());
         }
-        return operation.ok() && options.nilRead() == NilRead.ABSENT ? Growth.read(List.of()) : Growth.NONE;
+        return options.foundNothing(operation) ? Growth.read(List.of()) : Growth.NONE;
     }
 
     @Override

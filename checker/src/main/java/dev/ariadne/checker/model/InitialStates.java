@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +59,10 @@ final class InitialStates {
      * Returns the candidate initial sums of a counter: the result of the first completed read, minus any additions that
      * may precede it.
      */
-    static List<Model<BigInteger>> counters(List<Operation> operations) {
-        Counter zero = new Counter(BigInteger.ZERO);
+    static List<Model<BigInteger>> counters(Counter zero, List<Operation> operations) {
         Operation first = null;
         for (Operation operation : happened(operations)) {
-            boolean tells = zero.readOnly(operation) && operation.output() != null;
+            boolean tells = zero.observes(operation);
             if (tells && (first == null || operation.deadline() < first.deadline())) {
                 first = operation;
             }
@@ -70,7 +70,8 @@ final class InitialStates {
         if (first == null) {
             return List.of(zero);
         }
-        Set<BigInteger> sums = new LinkedHashSet<>(List.of(Counter.integer(first, first.output())));
+        Set<BigInteger> sums = new LinkedHashSet<>(
+                List.of(Objects.requireNonNull(zero.term(first).sees())));
         for (Operation operation : happened(operations)) {
             if (!zero.readOnly(operation) && operation.invoked().event() < first.deadline()) {
                 BigInteger added = Counter.integer(operation, operation.argument());
@@ -85,7 +86,9 @@ final class InitialStates {
                 }
             }
         }
-        return sums.stream().<Model<BigInteger>>map(Counter::new).toList();
+        return sums.stream()
+                .<Model<BigInteger>>map(sum -> new Counter(sum, zero.options()))
+                .toList();
     }
 
     /**
@@ -101,7 +104,8 @@ final class InitialStates {
             SetModel.Change change = empty.change(operation);
             if (change != null && (!change.adds() || change.changes() != null)) {
                 unclear.add(change.element());
-            } else if (change == null && operation.ok() && operation.output() instanceof Collection<?> read) {
+            } else if (change == null && empty.observes(operation)) {
+                Collection<?> read = operation.output() instanceof Collection<?> elements ? elements : List.of();
                 reads++;
                 new LinkedHashSet<>(read).forEach(element -> seen.merge(element, 1, Integer::sum));
             }

@@ -3,7 +3,6 @@ package dev.ariadne.checker.model;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
-import dev.ariadne.checker.model.ModelOptions.NilRead;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  * value.
  */
 record JoinedKeys(KeyValue each) implements Model<PersistentMap> {
+    @Override
+    public boolean observes(Operation operation) {
+        return KeyRange.isRange(operation) ? operation.ok() : each.observes(operation);
+    }
+
     @Override
     public boolean keyed() {
         return true;
@@ -63,7 +67,7 @@ record JoinedKeys(KeyValue each) implements Model<PersistentMap> {
     private @Nullable PersistentMap range(PersistentMap state, Operation operation) {
         KeyRange range = KeyRange.of(operation);
         Map<Object, Object> found = KeyRange.found(operation);
-        boolean known = operation.ok() && (found != null || each.options().nilRead() == NilRead.ABSENT);
+        boolean known = operation.ok() && (found != null || each.options().foundNothing(operation));
         if (!known) {
             return state;
         }

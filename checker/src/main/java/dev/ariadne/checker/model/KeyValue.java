@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
-import dev.ariadne.checker.model.ModelOptions.NilRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -54,7 +53,7 @@ record KeyValue(Cell initial, ModelOptions options) implements CellModel {
     }
 
     private Access get(Operation operation) {
-        boolean known = operation.ok() && (operation.output() != null || options.nilRead() == NilRead.ABSENT);
+        boolean known = operation.output() != null || options.foundNothing(operation);
         return known ? Access.read(new Cell(operation.output())) : Access.NONE;
     }
 

@@ -5,6 +5,7 @@ import dev.ariadne.checker.history.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ public interface Model<S> {
      * Returns the state after an operation, or null if the operation is impossible in {@code state} or would have
      * returned a different output. If the operation is not {@link Operation#ok}, its output is unknown, and this method
      * applies only its effect. The result must depend only on the state and on the operation's key, function, input,
-     * output and {@code ok()}.
+     * output, {@code ok()} and {@code keyWasMissing()}.
      *
      * @throws IllegalArgumentException if the model does not support the operation in any state
      */
@@ -34,6 +35,20 @@ public interface Model<S> {
      */
     default boolean readOnly(Operation operation) {
         return false;
+    }
+
+    /**
+     * Returns whether an operation has succeeded, and its result depends on the state. The verdict on a history without
+     * such an operation is unknown, because writes alone can always be ordered. By default, every successful operation counts.
+     */
+    default boolean observes(Operation operation) {
+        return operation.ok();
+    }
+
+    /** Returns the model in which a nil read has found the object empty, or null if the meaning of such a read is known. */
+    @Internal
+    default @Nullable Model<S> withNilAsAbsent() {
+        return null;
     }
 
     /**

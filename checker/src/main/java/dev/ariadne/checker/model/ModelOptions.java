@@ -27,7 +27,12 @@ public record ModelOptions(FailedCas failedCas, NilRead nilRead) {
         /** The response was not recorded. */
         UNKNOWN,
         /** The object was empty. */
-        ABSENT
+        ABSENT,
+        /**
+         * The meaning is not stated, which is the default for registers, sets and counters. The checker rejects a history
+         * whose verdict depends on it. For stores and queues, this value is the same as {@code ABSENT}.
+         */
+        UNSTATED
     }
 
     /** Knossos' interpretation. */
@@ -35,6 +40,16 @@ public record ModelOptions(FailedCas failedCas, NilRead nilRead) {
 
     /** The interpretation for a store that responds with "not found". */
     public static final ModelOptions STORE = new ModelOptions(FailedCas.IGNORE, NilRead.ABSENT);
+
+    /** Returns whether an operation without an output is known to have found the object empty. */
+    boolean foundNothing(Operation read) {
+        return read.ok() && (nilRead == NilRead.ABSENT || read.keyWasMissing());
+    }
+
+    /** Returns these options with {@code ABSENT} in place of {@code UNSTATED}. */
+    ModelOptions withNilAsAbsent() {
+        return nilRead == NilRead.UNSTATED ? new ModelOptions(failedCas, NilRead.ABSENT) : this;
+    }
 
     /** Converts each failed compare-and-set into one that returned false, if the option is {@code OBSERVE}. */
     List<Operation> observed(List<Operation> operations) {

@@ -2,6 +2,7 @@ package dev.ariadne.checker.model;
 
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Symbol;
+import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.RecordedValues;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in models. Their names are those of the command line. */
@@ -43,14 +45,14 @@ public final class Models {
         return switch (name) {
             case "register" -> new Register(new Cell(initial), false, options);
             case "cas-register" -> new Register(new Cell(initial), true, options);
-            case "multi-register" -> new MultiRegister(registers(initial), options);
+            case "multi-register" -> MultiRegister.of(registers(initial), options);
             case "mutex" -> new Mutex(held(initial));
-            case "fifo-queue" -> new FifoQueue(list(initial), options);
-            case "unordered-queue" -> new UnorderedQueue(elements(name, initial), options);
+            case "fifo-queue" -> new FifoQueue(list(initial), options.withNilAsAbsent());
+            case "unordered-queue" -> new UnorderedQueue(elements(name, initial), options.withNilAsAbsent());
             case "set" -> new ElementSet(elements(name, initial), options);
-            case "counter" -> new Counter(integer(initial));
-            case "key-value" -> new KeyValue(new Cell(initial), options);
-            case "append-kv" -> new AppendString(string(initial), options);
+            case "counter" -> new Counter(integer(initial), options);
+            case "key-value" -> new KeyValue(new Cell(initial), options.withNilAsAbsent());
+            case "append-kv" -> new AppendString(string(initial), options.withNilAsAbsent());
             default -> throw new IllegalArgumentException(noModel(name));
         };
     }
@@ -75,19 +77,27 @@ public final class Models {
      */
     public static Model<?> ofUnknownFirst(String name, ModelOptions options) {
         return switch (name) {
-            case "register", "cas-register", "key-value" -> {
-                CellModel empty = (CellModel) named(name, null, options);
-                yield new AnyFirst<>(
-                        empty,
-                        operations -> InitialStates.cells(
-                                empty, value -> (CellModel) named(name, value, options), operations));
-            }
-            case "counter" -> new AnyFirst<>(new Counter(BigInteger.ZERO), InitialStates::counters);
-            case "mutex" -> new AnyFirst<>(new Mutex(false), operations -> List.of(new Mutex(false), new Mutex(true)));
-            case "set" -> {
-                ElementSet empty = new ElementSet(List.of(), options);
-                yield new AnyFirst<>(empty, operations -> List.of(InitialStates.set(empty, options, operations)));
-            }
+            case "register", "cas-register", "key-value" ->
+                anyFirst(
+                        (CellModel) named(name, null, options),
+                        options,
+                        (its, operations) -> InitialStates.cells(
+                                (CellModel) named(name, null, its),
+                                value -> (CellModel) named(name, value, its),
+                                operations));
+            case "counter" ->
+                anyFirst(
+                        new Counter(BigInteger.ZERO, options),
+                        options,
+                        (its, operations) -> InitialStates.counters(new Counter(BigInteger.ZERO, its), operations));
+            case "mutex" ->
+                anyFirst(new Mutex(false), options, (its, operations) -> List.of(new Mutex(false), new Mutex(true)));
+            case "set" ->
+                anyFirst(
+                        new ElementSet(List.of(), options),
+                        options,
+                        (its, operations) ->
+                                List.of(InitialStates.set(new ElementSet(List.of(), its), its, operations)));
             case "multi-register", "fifo-queue", "unordered-queue", "append-kv" ->
                 throw new IllegalArgumentException("the initial state of a " + name
                         + " must be specified, as in --initial '"
@@ -97,11 +107,22 @@ public final class Models {
         };
     }
 
+    private static <S> AnyFirst<S> anyFirst(
+            Model<S> empty,
+            ModelOptions options,
+            BiFunction<ModelOptions, List<Operation>, List<Model<S>>> candidates) {
+        Model<S> stricter = empty.withNilAsAbsent();
+        return new AnyFirst<>(
+                empty,
+                operations -> candidates.apply(options, operations),
+                stricter == null ? null : anyFirst(stricter, options.withNilAsAbsent(), candidates));
+    }
+
     /** Returns a model's default options. For stores and queues, a nil response means "not found". */
     public static ModelOptions options(String name) {
         return switch (name) {
             case "key-value", "append-kv", "fifo-queue", "unordered-queue" -> ModelOptions.STORE;
-            default -> ModelOptions.KNOSSOS;
+            default -> new ModelOptions(ModelOptions.FailedCas.IGNORE, ModelOptions.NilRead.UNSTATED);
         };
     }
 
@@ -112,7 +133,7 @@ public final class Models {
 
     /** Returns whether a nil response is ambiguous in a model, so that {@link ModelOptions#nilRead} applies. */
     public static boolean readsNil(String name) {
-        return !name.equals("mutex") && !name.equals("counter") && !name.equals("unordered-queue");
+        return !name.equals("mutex") && !name.equals("unordered-queue");
     }
 
     /**
@@ -128,7 +149,7 @@ public final class Models {
         return new Register(new Cell(RecordedValues.copyOf(initial)), true, ModelOptions.STORE);
     }
 
-    /** Returns Knossos' register with compare-and-set. Unlike {@link #register()}, it ignores reads that return null. */
+    /** Returns the model {@code cas-register}. Unlike {@link #register()}, it gives no meaning to a read that returns null. */
     public static Model<?> casRegister(@Nullable Object initial) {
         return named("cas-register", initial);
     }

@@ -1,12 +1,17 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
+import dev.ariadne.checker.history.TransactionSteps;
 import dev.ariadne.checker.model.ModelOptions.NilRead;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,18 +22,77 @@ final class MultiRegister implements Model<PersistentMap> {
     private final PersistentMap initial;
     private final ModelOptions options;
 
-    MultiRegister(Map<Object, Object> initial, ModelOptions options) {
+    private MultiRegister(PersistentMap initial, ModelOptions options) {
+        this.initial = initial;
+        this.options = options;
+    }
+
+    static MultiRegister of(Map<Object, Object> initial, ModelOptions options) {
         PersistentMap registers = PersistentMap.EMPTY;
         for (Map.Entry<Object, Object> register : initial.entrySet()) {
             registers = registers.with(register.getKey(), register.getValue());
         }
-        this.initial = registers;
-        this.options = options;
+        return new MultiRegister(registers, options);
+    }
+
+    @Override
+    public @Nullable Model<PersistentMap> withNilAsAbsent() {
+        return options.nilRead() == NilRead.UNSTATED ? new MultiRegister(initial, options.withNilAsAbsent()) : null;
+    }
+
+    @Override
+    public boolean observes(Operation operation) {
+        return operation.ok()
+                && steps(operation).stream()
+                        .map(step -> parts(operation, step))
+                        .anyMatch(
+                                step -> !isWrite(step) && (step.get(2) != null || options.nilRead() == NilRead.ABSENT));
     }
 
     @Override
     public PersistentMap initial() {
         return initial;
+    }
+
+    /**
+     * Omits each indeterminate transaction whose writes no read has seen. Removing it from a valid order changes no
+     * read, and the search would otherwise try it at every later point.
+     */
+    @Override
+    public List<Partition> partitions(History history) {
+        List<Partition> partitions = new ArrayList<>();
+        history.byKey().forEach((key, operations) -> {
+            operations.forEach(TransactionSteps::of);
+            Set<List<?>> unseen = new HashSet<>();
+            operations.stream()
+                    .filter(each -> each.outcome() == Outcome.UNKNOWN)
+                    .forEach(each -> entries(each, true).forEach(unseen::add));
+            if (!unseen.isEmpty()) {
+                operations.stream()
+                        .filter(Operation::ok)
+                        .forEach(each -> entries(each, false).forEach(unseen::remove));
+            }
+            List<Operation> relevant = operations.stream()
+                    .filter(each -> each.outcome() != Outcome.UNKNOWN
+                            || !entries(each, true).allMatch(unseen::contains))
+                    .toList();
+            partitions.add(new Partition(key, this, relevant));
+        });
+        return partitions;
+    }
+
+    /** Returns the pairs of a register and a value that a transaction writes, or those that it reads. */
+    private static Stream<List<?>> entries(Operation operation, boolean written) {
+        return steps(operation).stream()
+                .map(step -> parts(operation, step))
+                .filter(parts -> isWrite(parts) == written)
+                .map(parts -> parts.subList(1, 3));
+    }
+
+    @Override
+    public @Nullable Object object(Operation operation) {
+        TransactionSteps.of(operation); // the online checker has no partitions
+        return operation.key();
     }
 
     @Override
@@ -43,9 +107,6 @@ final class MultiRegister implements Model<PersistentMap> {
 
     @Override
     public @Nullable PersistentMap step(PersistentMap state, Operation operation) {
-        if (!operation.function().equals("txn")) {
-            throw ModelErrors.unknown(operation, "txn");
-        }
         PersistentMap next = state;
         boolean possible = true;
         for (Object step : steps(operation)) {
@@ -60,6 +121,9 @@ final class MultiRegister implements Model<PersistentMap> {
     }
 
     private static List<?> steps(Operation operation) {
+        if (!operation.function().equals("txn")) {
+            throw ModelErrors.unknown(operation, "txn");
+        }
         Object value = operation.output() == null ? operation.input() : operation.output();
         if (value instanceof List<?> steps) {
             return steps;
@@ -92,7 +156,7 @@ final class MultiRegister implements Model<PersistentMap> {
     }
 
     private boolean isRead(@Nullable Object value, @Nullable Object read) {
-        return read == null ? options.nilRead() == NilRead.UNKNOWN || value == null : read.equals(value);
+        return read == null ? options.nilRead() != NilRead.ABSENT || value == null : read.equals(value);
     }
 
     /** Views the object as if it had only some of its registers, which makes a violation easier to explain. */
@@ -118,7 +182,9 @@ final class MultiRegister implements Model<PersistentMap> {
             if (seen.isEmpty()) {
                 return null;
             }
-            return operation.output() == null ? operation.asking(seen) : operation.ended(Outcome.OK, seen);
+            return operation.output() == null
+                    ? operation.asking(seen)
+                    : operation.asking(null).ended(Outcome.OK, seen);
         }
     }
 }

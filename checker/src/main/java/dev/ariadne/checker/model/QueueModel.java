@@ -21,6 +21,11 @@ public interface QueueModel<S> extends Model<S> {
         return false;
     }
 
+    @Override
+    default boolean observes(Operation operation) {
+        return operation.ok() && turn(operation).puts() == null;
+    }
+
     /** Returns the effect of {@code enqueue v} or {@code dequeue}, which must not depend on the state. */
     default Turn turn(Operation operation) {
         return switch (operation.function()) {

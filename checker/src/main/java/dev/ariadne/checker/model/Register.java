@@ -10,11 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A register with {@code read}, {@code write v} and optionally {@code cas [from to]}. A compare-and-set returns false
- * if it did not swap, and anything else if it did.
+ * or {@code [false actual]} if it did not swap, and anything else if it did.
  */
 record Register(Cell initial, boolean compareAndSet, ModelOptions options) implements CellModel {
     Register {
         initial = cell(initial.value());
+    }
+
+    @Override
+    public @Nullable Model<Cell> withNilAsAbsent() {
+        return options.nilRead() == NilRead.UNSTATED
+                ? new Register(initial, compareAndSet, options.withNilAsAbsent())
+                : null;
     }
 
     @Override
@@ -36,14 +43,21 @@ record Register(Cell initial, boolean compareAndSet, ModelOptions options) imple
     }
 
     private Access read(Operation operation) {
-        boolean known = operation.ok() && (operation.output() != null || options.nilRead() == NilRead.ABSENT);
+        boolean known = operation.output() != null || options.foundNothing(operation);
         return known ? Access.read(cell(operation.output())) : Access.NONE;
     }
 
     private static Access compareAndSet(Operation operation) {
         List<?> pair = ModelErrors.pair(operation, operation.argument());
         Cell from = cell(pair.get(0));
-        return Boolean.FALSE.equals(operation.output()) ? Access.miss(from) : Access.swap(from, cell(pair.get(1)));
+        Object output = operation.output();
+        if (output instanceof List<?> miss
+                && !miss.equals(pair)
+                && miss.size() == 2
+                && Boolean.FALSE.equals(miss.get(0))) {
+            return new Access(cell(miss.get(1)), from, null);
+        }
+        return Boolean.FALSE.equals(output) ? Access.miss(from) : Access.swap(from, cell(pair.get(1)));
     }
 
     /** Integers are widened, because a client often writes an {@code int} and reads a {@code long}. */

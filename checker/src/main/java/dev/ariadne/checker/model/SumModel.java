@@ -11,6 +11,11 @@ public interface SumModel extends Model<BigInteger> {
     /** Describes an operation, independently of the current sum. */
     Term term(Operation operation);
 
+    @Override
+    default boolean observes(Operation operation) {
+        return term(operation).sees() != null;
+    }
+
     /**
      * An operation that adds to a sum or reads it. If both components are null, the operation is always possible and
      * has no effect.

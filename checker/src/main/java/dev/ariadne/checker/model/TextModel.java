@@ -11,6 +11,11 @@ public interface TextModel extends Model<String> {
     Edit edit(Operation operation);
 
     @Override
+    default boolean observes(Operation operation) {
+        return edit(operation).sees() != null;
+    }
+
+    @Override
     default @Nullable String step(String state, Operation operation) {
         return edit(operation).step(state);
     }

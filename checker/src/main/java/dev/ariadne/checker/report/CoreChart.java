@@ -35,6 +35,9 @@ final class CoreChart {
     /** The margin of a standalone chart. */
     private static final int MARGIN = 14;
 
+    /** A page shrinks the chart to its width, and scrolls it if the text would become smaller than this. */
+    private static final double SCALE_MIN = 0.55;
+
     private static final double CHAR = 7.9;
     private static final double AXIS_CHAR = 6.4;
     private static final int LABEL_CHARS_MAX = 34;
@@ -66,6 +69,28 @@ final class CoreChart {
     static String of(List<Operation> core, List<Operation> others, @Nullable Operation failing, boolean standalone) {
         CoreChart chart = new CoreChart(core, others, failing);
         chart.draw(standalone);
+        return chart.out.toString();
+    }
+
+    /** Returns the chart as an HTML list for a narrow window. Each operation has its label above its interval. */
+    static String narrow(List<Operation> core, List<Operation> others, Operation failing) {
+        CoreChart chart = new CoreChart(core, others, failing);
+        List<Integer> events = List.copyOf(chart.columns.positions.keySet());
+        int last = events.size() - (chart.shown.stream().allMatch(EventColumns::hasEnd) ? 1 : 0);
+        chart.add("<ol class=\"intervals\">");
+        for (Operation operation : chart.shown) {
+            Moment completed = operation.completed();
+            int from = events.indexOf(operation.invoked().event());
+            int to = completed != null && hasEnd(operation) ? events.indexOf(completed.event()) : last;
+            chart.add(
+                    "<li><b>%s</b><small>%s</small><i class=\"%s\" style=\"margin-left:%.1f%%;width:%.1f%%\"></i></li>",
+                    Markup.escape(Labels.subject(operation).replace("->", "→")),
+                    Markup.escape(interval(operation)),
+                    operation.equals(failing) ? "l-failing" : core.contains(operation) ? "l-core" : "l-other",
+                    100.0 * from / last,
+                    100.0 * (to - from) / last);
+        }
+        chart.add("</ol>");
         return chart.out.toString();
     }
 
@@ -101,8 +126,14 @@ final class CoreChart {
         int margin = standalone ? MARGIN : 0;
         add(
                 "<svg class=\"chart\" xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"%d %d %d %d\" width=\"%d\""
-                        + " height=\"%d\" role=\"img\" aria-label=\"The operations of the core over time\">",
-                -margin, -margin, width + 2 * margin, height + 2 * margin, width + 2 * margin, height + 2 * margin);
+                        + " height=\"%d\" style=\"min-width:%dpx\" role=\"img\" aria-label=\"The operations of the core over time\">",
+                -margin,
+                -margin,
+                width + 2 * margin,
+                height + 2 * margin,
+                width + 2 * margin,
+                height + 2 * margin,
+                (int) (width * SCALE_MIN));
         if (standalone) {
             add("<style>%s</style>", Markup.resource("chart.css"));
             add("<rect class=\"c-ground\" x=\"%d\" y=\"%d\" width=\"100%%\" height=\"100%%\"/>", -margin, -margin);
@@ -152,7 +183,9 @@ final class CoreChart {
         if (operation.outcome() == Outcome.FAIL) {
             kind += " c-failed";
         }
-        add("<g class=\"%s\"><title>%s</title>", kind, Markup.escape(details(operation)));
+        add(
+                "<g class=\"%s\"><title>%s</title>",
+                kind, Markup.escape(Labels.subject(operation) + "\n" + interval(operation)));
         if (hasEnd(operation)) {
             add("<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"6\"/>", x, y, length, BAR);
         } else {
@@ -204,11 +237,10 @@ final class CoreChart {
         add("<path class=\"c-head\" d=\"M%d %dl-7 -4v8z\"/>", toX - 2, toY);
     }
 
-    /** Returns the tooltip for an operation. */
-    private static String details(Operation operation) {
+    private static String interval(Operation operation) {
         Moment completed = operation.completed();
         String ended = completed == null ? "never completed" : "completed at event " + completed.event();
-        return Labels.subject(operation) + "\ninvoked at event "
+        return "invoked at event "
                 + operation.invoked().event() + ", " + ended
                 + (operation.ok() ? "" : operation.outcome() == Outcome.FAIL ? " as failed" : ", outcome unknown");
     }

@@ -4,6 +4,7 @@ import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Cell;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
+import dev.ariadne.checker.model.SumModel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -22,6 +23,10 @@ record Finding(Core core, Anomaly anomaly, PossibleStates possibleStates, OrderG
 
     /** Explains an object's operations. {@code event} is the first completion that no order explains. */
     static <S> Finding of(Model<S> model, List<Operation> operations, int event, long stepBudget) {
+        Finding ofBounds = model instanceof SumModel sum ? CounterFinding.of(sum, operations, event) : null;
+        if (ofBounds != null) {
+            return ofBounds;
+        }
         View<S> view = View.of(model, operations, event);
         Prefix prefix = view.prefix();
         Core seen = CoreFinder.find(view, stepBudget);

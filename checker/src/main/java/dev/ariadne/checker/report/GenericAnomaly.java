@@ -16,8 +16,6 @@ import java.util.List;
 final class GenericAnomaly<S> {
     private static final long STEP_BUDGET = 200_000;
     private static final int NAMED_MAX = 5;
-    private static final String EARLIER =
-            " If the object was not empty when recording began, specify its initial state (--initial).";
 
     private final Model<S> model;
 
@@ -97,12 +95,18 @@ final class GenericAnomaly<S> {
         return new Anomaly(
                 Kind.IMPOSSIBLE_ANSWER,
                 subject + " is impossible, regardless of the other operations" + why() + "."
-                        + (spelling.isEmpty() && sawSomething() ? EARLIER : spelling));
+                        + (spelling.isEmpty() ? initialStateHint(model, all, failing) : spelling));
     }
 
-    private boolean sawSomething() {
+    /** Returns advice on the initial state, unless the failing operation saw nothing, or an earlier read has confirmed that state. */
+    static String initialStateHint(Model<?> model, List<Operation> all, Operation failing) {
         Object output = failing.output();
-        return output != null && !(output instanceof Collection<?> seen && seen.isEmpty());
+        boolean sawNothing = output == null || (output instanceof Collection<?> seen && seen.isEmpty());
+        boolean isConfirmed = all.stream()
+                .anyMatch(each -> each.deadline() < failing.deadline() && model.readOnly(each) && model.observes(each));
+        return sawNothing || isConfirmed
+                ? ""
+                : " If the object was not empty when recording began, specify its initial state (--initial).";
     }
 
     /** Returns whether some subset of these operations makes the failing operation possible. */

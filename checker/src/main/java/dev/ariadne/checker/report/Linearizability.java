@@ -1,7 +1,6 @@
 package dev.ariadne.checker.report;
 
 import dev.ariadne.checker.history.History;
-import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.search.Answer;
@@ -19,7 +18,7 @@ public final class Linearizability {
     /**
      * Asserts that the recorded operations are linearizable with respect to a model. Each key is checked separately.
      *
-     * @throws AssertionError if they are not, if the search runs out of steps, or if no operation succeeded
+     * @throws AssertionError if they are not, if the search runs out of steps, or if no read succeeded
      * @throws IllegalArgumentException if the model does not support one of the operations
      */
     public static void assertHolds(Model<?> model, Recorder history) {
@@ -30,10 +29,10 @@ public final class Linearizability {
     /** Like {@link #assertHolds(Model, Recorder)}, with a different step budget. */
     public static void assertHolds(Model<?> model, Recorder recorder, Limits limits) {
         History history = recorder.history();
-        if (history.operations().stream().noneMatch(Operation::ok)) {
-            throw AssertionMessages.nothingToCheck("linearizability", "no operation succeeded", recorder);
-        }
         Verdict verdict = LinearizabilityChecker.check(model, history, limits);
+        if (verdict.isVacuous()) {
+            throw AssertionMessages.nothingToCheck("linearizability", verdict.reason(), recorder);
+        }
         if (verdict.isLinearizable()) {
             return;
         }

@@ -139,7 +139,9 @@ final class Page {
         out.append("<article data-part=\"").append(number).append(number == 0 ? "\">\n" : "\" hidden>\n");
         Finding finding = part.finding();
         if (report.isVacuous()) {
-            heading(title(answer()), "No operation succeeded, so the history shows nothing about the system.");
+            heading(
+                    title(answer()),
+                    "N" + report.verdict.reason().substring(1) + ", so the history shows nothing about the system.");
         } else if (finding == null) {
             plain(part);
         } else {
@@ -179,14 +181,15 @@ final class Page {
                 finding.anomaly().sentence());
         out.append("<section><div class=\"bar\"><h2>The core</h2><span>")
                 .append(Markup.escape(Report.coreInWords(core)))
-                .append("</span></div>\n<div class=\"scroll end\">")
+                .append("</span></div>\n<div class=\"scroll end wide\">")
                 .append(CoreChart.of(core.operations(), finding.related(), core.failing(), false))
-                .append("</div>\n"
-                        + "<p class=\"legend\"><i class=\"l-core\"></i>core<i class=\"l-failing\"></i>first"
+                .append("</div>\n")
+                .append(CoreChart.narrow(core.operations(), finding.related(), core.failing()))
+                .append("<p class=\"legend\"><i class=\"l-core\"></i>core<i class=\"l-failing\"></i>first"
                         + " impossible completion, event ")
                 .append(core.failing().deadline());
         if (!finding.related().isEmpty()) {
-            out.append("<i class=\"l-other\"></i>writes a required value, but not at the required time");
+            out.append("<i class=\"l-other\"></i>related operations that are not in the core");
         }
         int earlier = core.operations().size() + finding.related().size() - CoreChart.OPERATIONS_MAX;
         if (earlier > 0) {
@@ -206,8 +209,12 @@ final class Page {
 
     private void possibleStates(PossibleStates possibleStates) {
         if (possibleStates.columns().isEmpty()) {
-            out.append(
-                    "<section><div class=\"bar\"><h2>Possible states</h2><span>too many to track</span></div></section>\n");
+            out.append("<section><div class=\"bar\"><h2>Possible states</h2><span>")
+                    .append(
+                            possibleStates.complete()
+                                    ? Markup.escape(String.join("; ", possibleStates.reasons()))
+                                    : "too many to track")
+                    .append("</span></div></section>\n");
             return;
         }
         out.append("<section><div class=\"bar\"><h2>Possible states</h2><span>after each completion")

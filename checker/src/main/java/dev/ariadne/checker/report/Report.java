@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * always produce the same bytes.
  *
  * <p>Objects that are not linearizable come first, in order of their failing events. Objects with an unknown verdict
- * follow, and then the linearizable objects. A history in which no operation succeeded is shown as unknown, and not as
+ * follow, and then the linearizable objects. A history in which no read succeeded is shown as unknown, and not as
  * linearizable.
  */
 public final class Report {
@@ -129,9 +129,9 @@ public final class Report {
         return new Report(source, modelName, model, recording, verdict);
     }
 
-    /** Returns whether the history is linearizable only because none of its operations succeeded. */
+    /** Returns whether the history is linearizable only because none of its reads succeeded. */
     boolean isVacuous() {
-        return verdict.isLinearizable() && counts.succeeded() == 0;
+        return verdict.isVacuous();
     }
 
     /** Returns the answer to show for the history or one of its objects. A vacuous pass is shown as unknown. */

@@ -8,13 +8,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * Encodes operations as arrays of small numbers. Events and times are stored as differences, and labels and rows are
- * stored as indices. Processes that do not overlap share a row, because a client gets a new process after each
- * indeterminate operation.
+ * stored as indices. Each process has its own row.
  */
 final class TimelineColumns {
     private static final int UNKNOWN = 2;
@@ -87,42 +85,20 @@ final class TimelineColumns {
         columns.put("duration", duration);
     }
 
-    /**
-     * Assigns each process the first row that is free for its whole lifetime. Rows are sorted by their lowest process.
-     */
+    /** Numbers the rows by process. A client that continues under a new process keeps its rows together. */
     private int[] rows() {
-        Map<Long, Integer> lastEvent = new LinkedHashMap<>();
+        Map<Object, Long> firstProcess = new LinkedHashMap<>();
+        Map<Long, Long> clientOf = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            Moment completed = operation.completed();
-            lastEvent.merge(
-                    operation.process(),
-                    completed == null ? operation.invoked().event() : completed.event(),
-                    Math::max);
+            firstProcess.putIfAbsent(operation.clientId(), operation.process());
+            clientOf.putIfAbsent(operation.process(), firstProcess.get(operation.clientId()));
         }
-        Map<Long, Integer> rowOf = new TreeMap<>();
-        List<Integer> takenUntil = new ArrayList<>();
-        for (Operation operation : operations) {
-            long process = operation.process();
-            if (!rowOf.containsKey(process)) {
-                int row = firstFree(takenUntil, operation.invoked().event());
-                takenUntil.set(row, lastEvent.getOrDefault(process, 0));
-                rowOf.put(process, row);
-            }
-        }
-        Map<Integer, Integer> byProcess = new LinkedHashMap<>();
-        rowOf.values().forEach(row -> byProcess.putIfAbsent(row, byProcess.size()));
+        Map<Long, Integer> rowOf = new LinkedHashMap<>();
+        clientOf.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(process -> rowOf.put(process.getKey(), rowOf.size()));
         return operations.stream()
-                .mapToInt(operation -> byProcess.getOrDefault(rowOf.getOrDefault(operation.process(), 0), 0))
+                .mapToInt(operation -> rowOf.getOrDefault(operation.process(), 0))
                 .toArray();
-    }
-
-    private static int firstFree(List<Integer> takenUntil, int event) {
-        for (int row = 0; row < takenUntil.size(); row++) {
-            if (takenUntil.get(row) < event) {
-                return row;
-            }
-        }
-        takenUntil.add(event);
-        return takenUntil.size() - 1;
     }
 }

@@ -3,6 +3,7 @@ package dev.ariadne.checker.search;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
+import dev.ariadne.checker.model.SumModel;
 import java.util.EnumSet;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -47,7 +48,15 @@ public final class AutoEngine implements Engine {
         }
         Columns columns = new Columns(operations);
         Problem problem = Problem.of(model, columns, EnumSet.allOf(Reduction.class));
-        ObjectVerdict found = search(problem, columns, model instanceof CellModel, limits);
+        CounterBounds.Violation outside =
+                model instanceof SumModel sum ? CounterBounds.firstViolation(sum, operations) : null;
+        // If the bounds prove a violation, one short search for an earlier violation is enough.
+        Limits allowed = outside == null ? limits : Limits.steps(Math.min(limits.steps(), STEPS_AT_FIRST));
+        ObjectVerdict found = search(problem, columns, model instanceof CellModel, allowed);
+        if (found.answer() == Answer.UNKNOWN && outside != null) {
+            return ObjectVerdict.notLinearizable(
+                    found.operations(), found.steps(), outside.read().deadline());
+        }
         if (found.answer() == Answer.UNKNOWN && limits.order()) {
             ObjectVerdict withoutOrder = onFastPath(model, operations, Limits.steps(limits.steps()));
             return withoutOrder == null ? found : withoutOrder;

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +101,7 @@ public final class CausalRegisters {
             Operation operation = operations.get(number);
             Integer writer = written.get(Arrays.asList(operation.key(), operation.output()));
             source[number] = isWrite(number) || writer == null ? NONE : writer;
-            boolean saw = operation.output() != null && !operation.output().equals(initial);
+            boolean saw = !Objects.equals(operation.output(), initial);
             if (!isWrite(number) && writer == null && saw) {
                 return new Broken(operation, null);
             }

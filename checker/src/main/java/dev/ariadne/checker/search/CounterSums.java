@@ -13,11 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fast path for counters that only increase or only decrease. The observed sums then determine the order of the
  * reads, and {@link SumSteps} finds the additions that account for each difference. That is the subset sum problem, so
- * this path gives up when its budget runs out. It is fast when few additions are open at once.
+ * this path gives up when its budget runs out. It is fast when few additions are open at once. A search that
+ * fails is expensive, so it ends before the first read that is outside its {@link CounterBounds}.
  */
 final class CounterSums implements FastPath {
     /** This path does not handle larger sums. */
     private static final BigInteger SUM_MAX = BigInteger.ONE.shiftLeft(40);
+
+    /** If the bounds prove a violation, the search for an earlier one gets these steps, and one more for each operation. */
+    private static final long STEPS_MIN = 20_000;
 
     private static final int NEVER = Integer.MAX_VALUE;
 
@@ -30,27 +34,32 @@ final class CounterSums implements FastPath {
         if (!terms.addAll(sum, operations)) {
             return null;
         }
-        return search(terms, operations, limits);
+        CounterBounds.Violation outside = CounterBounds.firstViolation(sum, operations);
+        return search(
+                terms, operations, outside == null ? NEVER : outside.read().deadline(), limits);
     }
 
-    private static @Nullable ObjectVerdict search(Terms terms, List<Operation> operations, Limits limits) {
+    /** {@code last} is the completion of a read that is known to be wrong, or {@link #NEVER}. */
+    private static @Nullable ObjectVerdict search(Terms terms, List<Operation> operations, int last, Limits limits) {
         int[] ends = Arrays.stream(terms.completed)
-                .filter(event -> event != NEVER)
+                .filter(event -> event < last)
                 .sorted()
                 .toArray();
-        SumSteps steps = new SumSteps(terms, limits.steps());
+        SumSteps steps =
+                new SumSteps(terms, last == NEVER ? limits.steps() : Math.min(limits.steps(), STEPS_MIN + terms.count));
         int explained = 0;
         int wrong = ends.length + 1;
         for (int count = ends.length; explained + 1 < wrong; count = (explained + wrong) >>> 1) {
             SumSteps.Found found = steps.find(ends[count - 1]);
             if (found == SumSteps.Found.UNSURE) {
-                return null;
+                return last == NEVER ? null : ObjectVerdict.notLinearizable(terms.count, steps.taken(), last);
             }
             explained = found == SumSteps.Found.ORDER ? count : explained;
             wrong = found == SumSteps.Found.ORDER ? wrong : count;
         }
-        if (wrong <= ends.length) {
-            return ObjectVerdict.notLinearizable(terms.count, steps.taken(), ends[wrong - 1]);
+        if (wrong <= ends.length || last != NEVER) {
+            return ObjectVerdict.notLinearizable(
+                    terms.count, steps.taken(), wrong <= ends.length ? ends[wrong - 1] : last);
         }
         boolean ordered = limits.order() && ends.length > 0;
         return ObjectVerdict.linearizable(terms.count, steps.taken(), ordered ? steps.order(operations) : List.of());

@@ -23,21 +23,33 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 public final class LinearizabilityChecker {
     private LinearizabilityChecker() {}
 
-    /** Like {@link #check(Engine, Model, History, Limits)}, with an {@link AutoEngine}. */
+    /**
+     * Checks a history, with the same results as {@code ariadne check}. The answer is unknown if no read has succeeded.
+     *
+     * @throws IllegalArgumentException if the model does not support one of the operations, or if the verdict depends on
+     *     the {@linkplain dev.ariadne.checker.model.ModelOptions.NilRead#UNSTATED unstated meaning} of a nil read
+     */
     public static Verdict check(Model<?> model, History history, Limits limits) {
-        return check(new AutoEngine(), model, history, limits);
+        return NilReads.check(
+                model,
+                history,
+                each -> {
+                    List<Partition> partitions = each.partitions(history);
+                    return check(new AutoEngine(), partitions, limits, 1).about(history, partitions);
+                },
+                verdict -> verdict.isVacuous() ? Answer.LINEARIZABLE : verdict.answer());
     }
 
     /**
-     * Checks a history. If any partition is not linearizable, the history is not linearizable. Otherwise, if the answer
-     * for any partition is unknown, the answer for the history is unknown.
+     * Checks a history by the definition, so that it needs no successful read. If any partition is not linearizable, the
+     * history is not linearizable. Otherwise, if the answer for any partition is unknown, the answer for the history is unknown.
      *
      * @throws IllegalArgumentException if the model does not support one of the operations
      */
     @Internal
     public static Verdict check(Engine engine, Model<?> model, History history, Limits limits) {
         Verdict verdict = check(engine, model.partitions(history), limits, 1);
-        return new Verdict(verdict.objects(), Optional.of(OutcomeCounts.of(history)));
+        return new Verdict(verdict.objects(), Optional.of(OutcomeCounts.of(history)), false);
     }
 
     /**

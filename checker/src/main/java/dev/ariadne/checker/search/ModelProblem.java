@@ -17,9 +17,16 @@ final class ModelProblem<S> extends Problem {
             String function,
             @Nullable Object input,
             boolean ok,
-            @Nullable Object output) {
+            @Nullable Object output,
+            boolean keyWasMissing) {
         Kind(Operation operation) {
-            this(operation.key(), operation.function(), operation.input(), operation.ok(), operation.output());
+            this(
+                    operation.key(),
+                    operation.function(),
+                    operation.input(),
+                    operation.ok(),
+                    operation.output(),
+                    operation.keyWasMissing());
         }
     }
 

@@ -10,7 +10,8 @@ import java.util.OptionalInt;
  * The verdict on the operations of one object.
  *
  * @param event for a violation, the first completion that no order explains. All earlier completions have a valid
- *     order, given the final outcomes of the operations that are open at that point. For an unknown answer, it is a
+ *     order, given the final outcomes of the operations that are open at that point. For a counter, it may be
+ *     the first read outside the bounds of its sum, if the earlier completions are too hard to check. For an unknown answer, it is a
  *     completion before which there is no violation. It is empty if and only if the object is linearizable
  * @param reason why the search gave up; empty unless the answer is {@code UNKNOWN}
  * @param steps the number of model steps used

@@ -30,6 +30,9 @@ public final class OnlineChecker {
     /** Maps the invocation event of each open operation to its number within its object. */
     private final Map<Integer, Integer> open = new LinkedHashMap<>();
 
+    /** Checks the other meaning of a nil read, or is null if the model has only one. */
+    private final @Nullable OnlineChecker ifNilIsAbsent;
+
     private Answer answer = Answer.LINEARIZABLE;
     private int invoked;
     private int succeeded;
@@ -49,6 +52,8 @@ public final class OnlineChecker {
         this.model = model;
         this.stepBudget = stepBudget;
         this.tuning = tuning;
+        Model<?> stricter = model.withNilAsAbsent();
+        ifNilIsAbsent = stricter == null ? null : new OnlineChecker(stricter, stepBudget, tuning);
     }
 
     /** Reports an invocation. The operation must have the outcome {@code UNKNOWN} and no completion. */
@@ -58,6 +63,9 @@ public final class OnlineChecker {
                 objects.computeIfAbsent(model.object(operation), unused -> new OnlineObject(model, stepBudget, tuning));
         open.put(operation.invoked().event(), object.invoke(operation));
         invoked++;
+        if (ifNilIsAbsent != null) {
+            ifNilIsAbsent.invoke(operation);
+        }
     }
 
     /**
@@ -65,6 +73,7 @@ public final class OnlineChecker {
      * invocation event number.
      *
      * @return the current {@link #answer}
+     * @throws IllegalArgumentException if the answer depends on the unstated meaning of a nil read
      */
     public Answer complete(Operation operation) {
         Integer number = open.remove(operation.invoked().event());
@@ -79,6 +88,11 @@ public final class OnlineChecker {
         }
         if (ofObject.compareTo(answer) > 0) {
             answer = ofObject;
+        }
+        if (ifNilIsAbsent != null
+                && ifNilIsAbsent.complete(operation) == Answer.NOT_LINEARIZABLE
+                && answer == Answer.LINEARIZABLE) {
+            throw NilReads.ambiguity();
         }
         return answer;
     }

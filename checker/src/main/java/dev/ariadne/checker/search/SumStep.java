@@ -19,7 +19,6 @@ final class SumStep {
     private final int horizon;
     private final int begin;
     private final int lastRead;
-    private final int firstOpen;
 
     /** The number of indeterminate additions of each amount. */
     private final Map<Long, Integer> lost = new HashMap<>();
@@ -69,13 +68,11 @@ final class SumStep {
             long difference,
             int begin,
             int lastRead,
-            int reachedBy,
-            int firstOpen) {
+            int reachedBy) {
         this.terms = terms;
         this.horizon = horizon;
         this.begin = begin;
         this.lastRead = Math.max(begin, lastRead);
-        this.firstOpen = firstOpen;
         this.rest = difference;
         this.open = candidates.stream()
                 .sorted(Comparator.comparingInt(this::completed).thenComparingInt(number -> number))
@@ -90,10 +87,6 @@ final class SumStep {
 
     int begin() {
         return begin;
-    }
-
-    int firstOpen() {
-        return firstOpen;
     }
 
     int[] chosen() {

@@ -2,7 +2,7 @@ package dev.ariadne.checker.search;
 
 import dev.ariadne.checker.history.Operation;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,9 +40,6 @@ final class SumSteps {
     private final CounterSums.Terms terms;
     private final long budget;
 
-    /** The additions, in order of invocation. */
-    private final int[] adding;
-
     private long taken;
 
     /** The hashes of the search states that were already entered. A hash covers the sum and the unused additions. */
@@ -54,18 +51,14 @@ final class SumSteps {
     private final List<ReadGroup> sights = new ArrayList<>();
     private final List<Long> sums = new ArrayList<>();
 
-    /** Whether each addition has been used. */
-    private final boolean[] used;
+    /** The additions that have not been used. An indeterminate one may stay here, far behind the others. */
+    private final BitSet unused = new BitSet();
 
     private final List<SumStep> steps = new ArrayList<>();
 
     SumSteps(CounterSums.Terms terms, long budget) {
         this.terms = terms;
         this.budget = budget;
-        this.used = new boolean[terms.adds.length];
-        adding = IntStream.range(0, terms.adds.length)
-                .filter(number -> terms.adds[number] != 0)
-                .toArray();
     }
 
     long taken() {
@@ -77,7 +70,9 @@ final class SumSteps {
         horizon = last;
         failed.clear();
         steps.clear();
-        Arrays.fill(used, false);
+        IntStream.range(0, terms.adds.length)
+                .filter(number -> terms.adds[number] != 0)
+                .forEach(unused::set);
         look();
         if (!sums.isEmpty() && sums.get(0) < 0) {
             return Found.NONE;
@@ -123,7 +118,7 @@ final class SumSteps {
 
     private void mark(SumStep step, boolean is) {
         for (int number : step.chosen()) {
-            used[number] = is;
+            unused.set(number, !is);
         }
     }
 
@@ -131,7 +126,7 @@ final class SumSteps {
         TreeMap<Long, ReadGroup> bySum = new TreeMap<>();
         for (int number = 0; number < terms.reads.length; number++) {
             if (terms.reads[number] && terms.completed[number] <= horizon) {
-                ReadGroup sight = bySum.computeIfAbsent(terms.sees[number], unused -> new ReadGroup());
+                ReadGroup sight = bySum.computeIfAbsent(terms.sees[number], any -> new ReadGroup());
                 sight.reads.add(number);
                 sight.lastInvoked = Math.max(sight.lastInvoked, terms.invoked[number]);
                 sight.due = Math.min(sight.due, terms.completed[number]);
@@ -150,10 +145,8 @@ final class SumSteps {
     private List<Integer> open() {
         List<Integer> open = new ArrayList<>();
         int due = sights.get(steps.size()).due;
-        for (int i = firstOpen(); i < adding.length && terms.invoked[adding[i]] < due; i++) {
-            if (!used[adding[i]]) {
-                open.add(adding[i]);
-            }
+        for (int i = unused.nextSetBit(0); i >= 0 && terms.invoked[i] < due; i = unused.nextSetBit(i + 1)) {
+            open.add(i);
         }
         return open;
     }
@@ -165,22 +158,12 @@ final class SumSteps {
     private boolean endsTooEarly(SumStep step) {
         ReadGroup sight = sights.get(steps.size());
         int last = Math.max(step.begin(), sight.lastInvoked);
-        for (int i = firstOpen(); i < adding.length && terms.invoked[adding[i]] < last; i++) {
-            boolean late = !used[adding[i]] && terms.invoked[adding[i]] >= sight.due;
-            if (late && terms.completed[adding[i]] < last) {
+        for (int i = unused.nextSetBit(0); i >= 0 && terms.invoked[i] < last; i = unused.nextSetBit(i + 1)) {
+            if (terms.invoked[i] >= sight.due && terms.completed[i] < last) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** Returns the index of the first unused addition in {@link #adding}. */
-    private int firstOpen() {
-        int first = steps.isEmpty() ? 0 : steps.get(steps.size() - 1).firstOpen();
-        while (first < adding.length && used[adding[first]]) {
-            first++;
-        }
-        return first;
     }
 
     private SumStep next(List<Integer> open) {
@@ -188,7 +171,7 @@ final class SumSteps {
         long difference = sums.get(at) - (at == 0 ? 0 : sums.get(at - 1));
         int begin = at == 0 ? -1 : steps.get(at - 1).end();
         ReadGroup sight = sights.get(at);
-        return new SumStep(terms, horizon, open, difference, begin, sight.lastInvoked, sight.due, firstOpen());
+        return new SumStep(terms, horizon, open, difference, begin, sight.lastInvoked, sight.due);
     }
 
     /**
@@ -222,8 +205,10 @@ final class SumSteps {
             }
             end = steps.get(at).end();
         }
-        for (int number = 0; number < used.length; number++) {
-            if (!used[number] && !terms.reads[number] && terms.completed[number] != NEVER) {
+        for (int number = 0; number < terms.adds.length; number++) {
+            if ((unused.get(number) || terms.adds[number] == 0)
+                    && !terms.reads[number]
+                    && terms.completed[number] != NEVER) {
                 place(places, number, terms.adds[number] == 0 ? -1 : end);
             }
         }

@@ -1,9 +1,12 @@
 package dev.ariadne.checker.search;
 
+import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.OutcomeCounts;
+import dev.ariadne.checker.model.Partition;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param objects the verdict on each object, in order of first use
  * @param outcomes the numbers of successful, failed and indeterminate operations, if {@link LinearizabilityChecker} has
- *     checked a whole history. A history without a successful operation is linearizable by definition, so check these
- *     numbers too.
+ *     checked a whole history
+ * @param isVacuous whether the history is linearizable only because no read has succeeded; the answer is then unknown
  */
-public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes) {
+public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes, boolean isVacuous) {
     private static final OfObject NONE = new OfObject(null, ObjectVerdict.linearizable(0, 0));
 
     /** The verdict on one object. The key is null if the operations have none. */
@@ -26,7 +29,15 @@ public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes) 
 
     /** Creates a verdict without the numbers of operations. */
     public Verdict(List<OfObject> objects) {
-        this(objects, Optional.empty());
+        this(objects, Optional.empty(), false);
+    }
+
+    /** Returns this verdict on the partitions of a history, with its counts, and as unknown if no read has succeeded. */
+    @Internal
+    public Verdict about(History history, List<Partition> partitions) {
+        boolean hasRead = partitions.stream()
+                .anyMatch(partition -> partition.operations().stream().anyMatch(partition.model()::observes));
+        return new Verdict(objects, Optional.of(OutcomeCounts.of(history)), !hasRead && isLinearizable());
     }
 
     /** Returns the most severe answer of any object. */
@@ -70,6 +81,10 @@ public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes) 
 
     /** Returns the object with the most severe answer. The earliest event breaks ties. */
     private OfObject worst() {
+        if (isVacuous) {
+            String noun = outcomes.filter(counts -> counts.succeeded() == 0).isPresent() ? "operation" : "read";
+            return new OfObject(null, ObjectVerdict.unknown(0, 0, 0, "no " + noun + " succeeded"));
+        }
         OfObject worst = NONE;
         for (OfObject object : objects) {
             int order = object.verdict().answer().compareTo(worst.verdict().answer());

@@ -7,6 +7,10 @@
   const UNKNOWN = 2, LOOKS = 4, ROW = 22, BAR = 15, GUTTER = 54;
   /* Core operations more than this many events before the failure are not zoomed to, because the bars would be too thin. */
   const FAR = 600;
+  /* With more rows than this, only the processes that run in the visible range get a row. */
+  const ROWS_FIXED = 24;
+  /* More rows than this become thinner and lose their names, because a canvas has a maximum height. */
+  const ROWS_NAMED = 200;
 
   /* The columns, decoded from differences. */
   const event = new Float64Array(count), eventEnd = new Float64Array(count);
@@ -88,8 +92,25 @@
     return Math.max(0, low - 1);
   }
 
+  /* The rows that are drawn, and the height of each. */
+  let drawn = [], pitch = ROW;
+  function layOut() {
+    const marked = new Set([...core, ...shown].map(i => data.row[i]));
+    const runs = r => {
+      const last = byRow[r][byRow[r].length - 1], ended = real ? timeEnd[last] : eventEnd[last];
+      return begin(byRow[r][0]) <= to && ended >= from;
+    };
+    drawn = byRow.map((_, r) => r).filter(r => rows <= ROWS_FIXED || marked.has(r) || runs(r));
+    pitch = ROW * Math.min(1, ROWS_NAMED / drawn.length);
+  }
+  function scrollTo(i) {
+    drawRows();
+    view.scrollTop = Math.max(0, drawn.indexOf(data.row[i]) * pitch - view.clientHeight / 2);
+  }
+
   function drawRows() {
-    const height = rows * ROW + 26;
+    layOut();
+    const height = drawn.length * pitch + 26;
     const [ink, width] = fit(rowsCanvas, height);
     const scale = (width - GUTTER) / (to - from);
     const x = t => GUTTER + (t - from) * scale;
@@ -97,8 +118,8 @@
     ticks(ink, width, height, x);
     const object = data.objects[part];
     const limit = object && object.failing >= 0 ? end(object.failing) : -1;
-    for (let r = 0; r < rows; r++) {
-      const row = byRow[r], top = r * ROW + 4;
+    for (const [place, r] of drawn.entries()) {
+      const row = byRow[r], top = place * pitch + 4;
       let painted = -9;
       for (let n = firstVisible(row, from); n < row.length; n++) {
         const i = row[n], left = x(begin(i));
@@ -112,10 +133,11 @@
         bar(ink, i, Math.max(left, GUTTER - 8), right, top, marked);
       }
       ink.clearRect(0, top - 4, GUTTER - 4, ROW);
+      if (pitch < ROW) continue;
       ink.fillStyle = color.soft;
       ink.font = "11px " + color.sans;
       ink.textAlign = "right";
-      ink.fillText(names[r], GUTTER - 12, top + 12);
+      ink.fillText(names[r], GUTTER - 12, top + 12, GUTTER - 12);
       ink.textAlign = "left";
     }
     ink.fillStyle = color.soft;
@@ -154,15 +176,15 @@
     const width = right - left - (right - left > 4 ? 1 : 0);
     if (width > 5) {
       ink.beginPath();
-      ink.roundRect(left, top, width, BAR, 3);
+      ink.roundRect(left, top, width, BAR * pitch / ROW, 3);
       ink.fill();
       if (stroke) { ink.strokeStyle = stroke; ink.lineWidth = marked || i === hovered ? 1.5 : 1; ink.stroke(); ink.lineWidth = 1; }
     } else {
       if (stroke) ink.fillStyle = stroke;
-      ink.fillRect(left, top, Math.max(1.2, width), BAR);
+      ink.fillRect(left, top, Math.max(1.2, width), BAR * pitch / ROW);
     }
     const label = data.labels[data.label[i]].replace("->", "→");
-    if (width > 30) {
+    if (width > 30 && pitch === ROW) {
       ink.font = (marked ? "600 " : "") + "11px " + color.mono;
       const room = Math.floor((width - 8) / 6.7);
       ink.fillStyle = text;
@@ -261,8 +283,7 @@
     const b = Math.max(...[...marked.map(begin), last >= 0 ? end(last) : 0]);
     const margin = Math.max((b - a) * .15, real ? 1 : 5);
     look(a - margin, b + margin);
-    const row = data.row[last >= 0 ? last : marked[0]];
-    view.scrollTop = Math.max(0, row * ROW - view.clientHeight / 2);
+    scrollTo(last >= 0 ? last : marked[0]);
   }
   let visited = -1;
   function visit(direction) {
@@ -271,7 +292,7 @@
     visited = (visited + direction + marked.length) % marked.length;
     const i = hovered = marked[visited], half = (to - from) / 2;
     look(begin(i) - half, begin(i) + half);
-    view.scrollTop = Math.max(0, data.row[i] * ROW - view.clientHeight / 2);
+    scrollTo(i);
   }
   function setReal(on) {
     real = on && hasTime;
@@ -294,8 +315,8 @@
   }
 
   function at(x, y) {
-    const r = Math.floor((y - 2) / ROW);
-    if (r < 0 || r >= rows || x < GUTTER) return -1;
+    const r = drawn[Math.floor((y - 2) / pitch)];
+    if (r === undefined || x < GUTTER) return -1;
     const t = from + (x - GUTTER) / (rowsCanvas.clientWidth - GUTTER) * (to - from);
     const slack = (to - from) / (rowsCanvas.clientWidth - GUTTER) * 3;
     let best = -1;

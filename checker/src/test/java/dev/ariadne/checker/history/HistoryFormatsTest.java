@@ -76,7 +76,7 @@ class HistoryFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jepsen.util: ", "jepsen.util - "})
+    @ValueSource(strings = {"jepsen.util: ", "jepsen.util - ", "jepsen.print: ", "jepsen.util "})
     void reads_events_from_a_jepsen_log(String logger) {
         String log = """
             2026-01-02 03:04:05,678{GMT}\tINFO\t[main] jepsen.core: Test "version", 1 :invoke
@@ -90,6 +90,13 @@ class HistoryFormatsTest {
         History history = JepsenReader.parse("in", log.replace("@", logger), false);
         assertThat(history.operations()).hasSize(2);
         assertThat(history.operations().get(0).output()).isEqualTo("é");
+    }
+
+    @Test
+    void first_event_of_a_log_may_follow_a_long_set_up() throws IOException {
+        String log = "2026-01-02 03:04:05,678{GMT}\tINFO\t[main] jepsen.db: Installing\n".repeat(2_000)
+                + "INFO [jepsen worker 0] jepsen.print: 0\t:invoke\t:write\t1\n";
+        assertThat(read(log.getBytes(UTF_8)).operations()).hasSize(1);
     }
 
     @Test

@@ -197,22 +197,22 @@ class JepsenReaderTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "[{\"process\":\"nemesis\"} 7] | in:1:23: malformed JSON at '7]'",
+                "[{\"process\":\"nemesis\"} 7] | in:1:24: expected ',' or ']', found '7'",
                 "{\"process\":0}{\"type\":1} | in:1:1: \"type\" must be :invoke, :ok, :fail or :info, not nil",
-                "[{\"process\":\"nemesis\"},7] | in:1:24: expected an operation object at '7]'",
-                "[{\"process\":\"nemesis\"} | in:1:3: the JSON ends too early at '\"process\":\"nemesis\"}'",
-                "[{\"process\":\"nemesis\"}] 7 | in:1:23: malformed JSON at '] 7'",
+                "[{\"process\":\"nemesis\"},7] | in:1:24: expected an operation object, found '7'",
+                "[{\"process\":\"nemesis\"} | in:1:23: expected ',' or ']', found the end",
+                "[{\"process\":\"nemesis\"}] 7 | in:1:25: expected the end, found '7'",
                 "{\"process\":\"c1\"} | in:1:1: \"type\" must be :invoke, :ok, :fail or :info, not nil",
-                "{\"process\":1,\"process\":1} | in:1:14: an object with member \"process\" twice",
-                "{\"value\":{\"a\":1,\"a\":1}} | in:1:17: an object with member \"a\" twice",
-                "{\"process\":01} | in:1:2: malformed JSON at '\"process\":01}'",
-                "{\"process\":nul} | in:1:2: malformed JSON at '\"process\":nul}'",
-                "{\"process\":} | in:1:2: malformed JSON at '\"process\":}'",
-                "{\"process\" 1} | in:1:2: malformed JSON at '\"process\" 1}'",
-                "{\"process | in:1:2: malformed JSON at '\"process'",
-                "{\"a\":\"\\x\"} | in:1:2: malformed JSON at '\"a\":\"\\x\"}'",
-                "{\"a\":\"\\u12\"} | in:1:2: malformed JSON at '\"a\":\"\\u12\"}'",
-                "`{\"a\":\n\"\n\"}` | in:2:1: malformed JSON at '\"'",
+                "{\"process\":1,\"process\":1} | in:1:1: an event with \"process\" twice",
+                "{\"value\":{\"a\":1,\"a\":1}} | in:1:10: an object with member \"a\" twice",
+                "{\"process\":01} | in:1:12: '01' is not a valid JSON value",
+                "{\"process\":nul} | in:1:12: 'nul' is not a valid JSON value",
+                "{\"process\":} | in:1:12: expected a JSON value, found '}'",
+                "{\"process\" 1} | in:1:12: expected ':', found '1'",
+                "{\"process | in:1:2: unterminated string",
+                "{\"a\":\"\\x\"} | in:1:7: '\\x' is not a valid JSON escape",
+                "{\"a\":\"\\u12\"} | in:1:7: \\u requires four hexadecimal digits",
+                "`{\"a\":\n\"\n\"}` | in:2:2: a control character in a string",
                 "{\"a\":{\"#edn\":\"[\"}} | in:1:6: in the EDN, #edn:1:1: '[' is never closed",
                 "{\"type\":\"ok\"} | in:1:1: an operation without \"process\"",
             })
@@ -225,9 +225,9 @@ class JepsenReaderTest {
     void json_errors_name_their_line(String lineEnd) {
         String event = "{\"process\":\"nemesis\",\"value\":\"" + "{a,}".repeat(500) + "\"}";
         Map<String, String> errors = Map.of(
-                "{\"value\":TRUE}", "malformed JSON",
-                "{\"value\":[1,]}", "malformed JSON",
-                "{'value':1}", "malformed JSON",
+                "{\"value\":TRUE}", "not a valid JSON value",
+                "{\"value\":[1,]}", "expected a JSON value",
+                "{'value':1}", "expected a name",
                 "{\"f\":1,\"f\":1}", "twice",
                 "{\"type\":\"ok\"}", "an operation without");
         errors.forEach((wrong, cause) -> {
@@ -277,7 +277,7 @@ class JepsenReaderTest {
                 "{:process 0 :type :invoke :f :a} {:process 0 :type :invoke :f :a} | in:1:34: process 0 invokes while"
                         + " its last operation is open",
                 "{:process 0.5 :type :invoke :f :a} | in:1:1: :process must be an integer or a name, not 0.5",
-                "{:process 0 :type :invoke :process 1} | in:1:1: a map with key :process twice",
+                "{:process 0 :type :invoke :process 1} | in:1:1: an event with :process twice",
                 "{:process 0 :type} | in:1:1: a map with a key that has no value",
                 "{:process 0] | in:1:12: expected '}', found ']'",
                 "{:process 0 | in:1:1: '{' is never closed",

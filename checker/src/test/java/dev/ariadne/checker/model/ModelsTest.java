@@ -170,11 +170,12 @@ class ModelsTest {
                 "append-kv | \"a\" | get nil OK nil | ABSENT",
                 "multi-register | {:x 0} | txn nil OK [[:read :x nil]] | ABSENT",
                 "set | [0] | read nil OK nil | ABSENT",
+                "counter | 1 | read nil OK nil | ABSENT",
                 "fifo-queue | [0] | dequeue nil OK nil | ABSENT",
             })
     void nil_read_is_unknown_or_absent_depending_on_the_option(
             String name, String initial, String operation, NilRead refusing) {
-        for (NilRead nilRead : NilRead.values()) {
+        for (NilRead nilRead : List.of(NilRead.UNKNOWN, NilRead.ABSENT)) {
             ModelOptions options = new ModelOptions(FailedCas.IGNORE, nilRead);
             assertThat(step(Models.named(name, edn(initial), options), operation) == null)
                     .isEqualTo(nilRead == refusing);

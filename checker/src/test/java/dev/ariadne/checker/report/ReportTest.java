@@ -87,7 +87,7 @@ class ReportTest {
 
     @Test
     void text_is_empty_without_a_violation() {
-        Report report = Scripts.report(REGISTER, "0 write 1; 0 ok 1");
+        Report report = Scripts.report(REGISTER, "0 read; 0 ok 0");
         assertThat(report.text()).isEmpty();
         assertThat(report.html()).contains("<h1>Linearizable</h1>");
         assertThat(wellFormed(report.svg()).getElementsByTagName("rect").getLength())

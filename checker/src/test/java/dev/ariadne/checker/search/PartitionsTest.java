@@ -136,7 +136,8 @@ class PartitionsTest {
     @Property(tries = 3_000, seed = "6021")
     void partitioned_verdict_matches_that_of_the_whole_store(@ForAll("storeHistories") History history) {
         OptionalInt whole = new BruteForce(new WholeStore(), wholly(history)).firstFailingEvent();
-        Verdict verdict = LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(100_000));
+        Verdict verdict =
+                LinearizabilityChecker.check(new AutoEngine(), Models.keyValue(), history, Limits.steps(100_000));
         assertThat(verdict.event()).isEqualTo(whole);
         covers(whole.isEmpty());
     }
@@ -144,8 +145,8 @@ class PartitionsTest {
     @Property(tries = 3_000, seed = "6022")
     void unordered_queue_matches_a_model_of_all_possible_states(@ForAll("queueHistories") History history) {
         OptionalInt truth = new BruteForce(new PossibleQueues(), history).firstFailingEvent();
-        Verdict verdict =
-                LinearizabilityChecker.check(Models.named("unordered-queue", null), history, Limits.steps(100_000));
+        Verdict verdict = LinearizabilityChecker.check(
+                new AutoEngine(), Models.named("unordered-queue", null), history, Limits.steps(100_000));
         assertThat(verdict.event()).isEqualTo(truth);
         covers(truth.isEmpty());
     }

@@ -6,6 +6,7 @@ import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
+import dev.ariadne.checker.model.ModelOptions;
 import dev.ariadne.checker.model.Models;
 import java.util.Arrays;
 import java.util.List;
@@ -70,11 +71,11 @@ public final class RandomHistory {
         lies = random.nextInt(operationsMax < 12 ? 9 : 3);
         losses = random.nextInt(5);
         model = switch (kind) {
-            case REGISTER -> Models.named("register", null);
-            case CAS_REGISTER -> Models.casRegister(null);
+            case REGISTER -> Models.named("register", null, ModelOptions.KNOSSOS);
+            case CAS_REGISTER -> Models.named("cas-register", null, ModelOptions.KNOSSOS);
             case KEY_VALUE -> Models.keyValue();
             case MUTEX -> Models.named("mutex", null);
-            case MULTI_REGISTER -> Models.named("multi-register", Map.of("x", 0L, "y", 0L));
+            case MULTI_REGISTER -> Models.named("multi-register", Map.of("x", 0L, "y", 0L), ModelOptions.KNOSSOS);
             case APPEND -> Models.named("append-kv", null);
             case ANY_CELL -> new AnyCell();
         };

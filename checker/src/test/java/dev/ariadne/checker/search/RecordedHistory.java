@@ -7,6 +7,7 @@ import dev.ariadne.checker.edn.EdnParser;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.model.Model;
+import dev.ariadne.checker.model.ModelOptions;
 import dev.ariadne.checker.model.Models;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,10 @@ public record RecordedHistory(
     }
 
     public Model<?> model() {
-        return Models.named(modelName, EdnParser.parseOne("initial value", initial));
+        return Models.named(
+                modelName,
+                EdnParser.parseOne("initial value", initial),
+                file.startsWith("knossos") ? ModelOptions.KNOSSOS : ModelOptions.STORE);
     }
 
     public History history() throws IOException {

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.oracle;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.search.Answer;
+import dev.ariadne.checker.search.AutoEngine;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.OnlineChecker;
@@ -54,7 +55,8 @@ public final class HistoryCheck {
 
     /** Checks a whole history of single-key operations. */
     public void checkKeys(History history) {
-        Verdict verdict = LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(KEY_STEPS_MAX));
+        Verdict verdict =
+                LinearizabilityChecker.check(new AutoEngine(), Models.keyValue(), history, Limits.steps(KEY_STEPS_MAX));
         counts.add(Count.CHECKER_STEPS, verdict.steps());
         switch (verdict.answer()) {
             case LINEARIZABLE -> {}

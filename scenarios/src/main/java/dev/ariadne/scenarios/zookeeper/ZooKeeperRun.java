@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.zookeeper;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.search.Answer;
+import dev.ariadne.checker.search.AutoEngine;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.Verdict;
@@ -300,7 +301,8 @@ public final class ZooKeeperRun {
     }
 
     private static void checkLinearizability(Sim playing, Counts counts, History history) {
-        Verdict verdict = LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(CHECKER_STEPS_MAX));
+        Verdict verdict = LinearizabilityChecker.check(
+                new AutoEngine(), Models.keyValue(), history, Limits.steps(CHECKER_STEPS_MAX));
         counts.add(Count.CHECKER_STEPS, verdict.steps());
         counts.add(Count.UNDECIDED, verdict.answer() == Answer.UNKNOWN ? 1 : 0);
         playing.always(

@@ -6,6 +6,7 @@ import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.search.Answer;
+import dev.ariadne.checker.search.AutoEngine;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import java.util.List;
@@ -56,7 +57,8 @@ class LiveHistoryTest {
         List<Operation> kept = history.history().operations();
         assertThat(kept.size()).isBetween(300, 800);
         assertThat(history.keys()).contains(history.key(0), history.key(1));
-        assertThat(LinearizabilityChecker.check(Models.keyValue(), history.history(), Limits.steps(1_000_000))
+        assertThat(LinearizabilityChecker.check(
+                                new AutoEngine(), Models.keyValue(), history.history(), Limits.steps(1_000_000))
                         .answer())
                 .isEqualTo(Answer.LINEARIZABLE);
         assertThat(history.tally().done()).isEqualTo(5_000);

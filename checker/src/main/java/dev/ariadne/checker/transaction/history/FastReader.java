@@ -4,13 +4,15 @@ import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnParser;
 import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.Outcome;
-import dev.ariadne.checker.history.OutcomeSignal;
-import java.io.ByteArrayInputStream;
+import dev.ariadne.checker.history.UnusedMembers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,38 +33,37 @@ final class FastReader {
 
     private static final int NOT_OPEN = -1;
     private static final Keyword NEMESIS = new Keyword("nemesis");
-    private static final Set<String> NO_ERROR = Set.of("nil", "null", "\"\"");
 
-    private final TextBuffer in;
+    private TextBuffer in;
     private final TransactionRecorder recorder;
     private final boolean json;
 
     /** Caches non-numeric names and values by their text. */
-    private final Map<String, @Nullable Object> values;
+    private final Map<String, @Nullable Object> values = new HashMap<>();
 
     /** The open transaction of each process, or -1. {@link #asked} has the steps of its invocation. */
     private int[] open = new int[0];
 
     private byte[][] asked = new byte[0][];
 
-    /** Caches {@link OutcomeSignal#canContradictSuccess} by the text of a field's name. */
-    private final Map<String, Boolean> outcomeFields = new HashMap<>();
+    /** The members of operations that this reader does not use, and those of the current event. */
+    private final Set<String> unused = new LinkedHashSet<>();
+
+    private final List<String> unusedInEvent = new ArrayList<>();
 
     private long lastIndex = -1;
     private long latest;
 
-    private FastReader(
-            TextBuffer in, TransactionRecorder recorder, boolean json, Map<String, @Nullable Object> values) {
+    private FastReader(TextBuffer in, TransactionRecorder recorder, boolean json) {
         this.in = in;
         this.recorder = recorder;
         this.json = json;
-        this.values = values;
     }
 
     static TransactionHistory read(InputStream text, ObjectKind kind) throws IOException, UnusualException {
         TextBuffer in = new TextBuffer(text);
         boolean json = looksLikeJson(in);
-        return new FastReader(in, new TransactionRecorder(kind), json, new HashMap<>()).events();
+        return new FastReader(in, new TransactionRecorder(kind), json).events();
     }
 
     /** Detects JSON, in which the first brace is followed by a string. */
@@ -96,6 +97,7 @@ final class FastReader {
                 recorder.abandon(open[process]);
             }
         }
+        recorder.remarks = UnusedMembers.remarks(unused);
         return recorder.history();
     }
 
@@ -106,13 +108,13 @@ final class FastReader {
         long type = 0;
         byte @Nullable [] value = null;
         boolean done = false;
-        boolean mayHaveError = false;
+        unusedInEvent.clear();
         while (next() != '}') {
             in.mark();
             long name = name();
             boolean isStandard =
                     name == PROCESS || name == TYPE || name == F || name == VALUE || name == INDEX || name == TIME;
-            boolean isOutcome = !isStandard && isOutcomeField(in.taken());
+            String other = isStandard ? null : new String(in.taken(), StandardCharsets.UTF_8);
             in.clearMark();
             int first = next();
             if (name == PROCESS) {
@@ -129,8 +131,8 @@ final class FastReader {
                 index();
             } else if (name == TIME && first >= '0' && first <= '9') {
                 time();
-            } else if (isOutcome) {
-                mayHaveError |= !NO_ERROR.contains(new String(text(), StandardCharsets.UTF_8));
+            } else if (other != null) {
+                other(other.substring(1).replace("\"", ""));
             } else if (name != VALUE) {
                 skipValue();
             } else if (process != NOT_OPEN && type != 0 && type != INVOKE) {
@@ -141,8 +143,10 @@ final class FastReader {
             }
         }
         in.skip();
-        if (mayHaveError && type == OK) {
-            throw new UnusualException();
+        for (String name : unusedInEvent) {
+            if (!skipped && !((type == FAIL || type == INFO) && UnusedMembers.explainsFailure(name))) {
+                unused.add(name);
+            }
         }
         if (skipped) {
             recorder.skipEvent();
@@ -158,11 +162,15 @@ final class FastReader {
         }
     }
 
-    /** Returns whether a field, given as a keyword or a string, may report an error. */
-    private boolean isOutcomeField(byte[] name) {
-        return outcomeFields.computeIfAbsent(
-                new String(name, StandardCharsets.UTF_8),
-                text -> OutcomeSignal.canContradictSuccess(text.substring(1).replace("\"", "")));
+    /** Skips the value of a member that is not one of the usual ones. */
+    private void other(String name) throws IOException, UnusualException {
+        if (name.equals("key")) {
+            throw new UnusualException();
+        }
+        String value = new String(text(), StandardCharsets.UTF_8);
+        if (!value.equals("nil") && !value.equals("null")) {
+            unusedInEvent.add(name);
+        }
     }
 
     private void index() throws IOException, UnusualException {
@@ -218,20 +226,45 @@ final class FastReader {
         if (open[process] == NOT_OPEN) {
             throw new UnusualException();
         }
+        int first = recorder.steps();
         if (steps != null) {
             steps(steps, outcome);
-        } else if (in.peek() == 'n') { // a nil value, so use the invocation's steps
+        } else if (in.peek() == 'n' && outcome != Outcome.OK) { // a nil value, so use the invocation's steps
             skipValue();
             steps(asked[process], outcome);
         } else {
             steps(outcome);
         }
+        compare(first, asked[process]);
         recorder.complete(open[process], outcome);
         open[process] = NOT_OPEN;
     }
 
+    /** Requires that the steps from {@code first} on repeat those of a request, except for the results of reads. */
+    private void compare(int first, byte[] request) throws IOException, UnusualException {
+        int end = recorder.steps();
+        int elements = recorder.elements.size();
+        steps(request, Outcome.UNKNOWN);
+        boolean matches = recorder.steps() - end == end - first;
+        for (int step = first; matches && step < end; step++) {
+            int key = recorder.keys.get(step);
+            int requested = step + end - first;
+            matches = key == recorder.keys.get(requested)
+                    && (key < 0 || recorder.values.get(step) == recorder.values.get(requested));
+        }
+        if (!matches) {
+            throw new UnusualException();
+        }
+        recorder.keys.truncate(end);
+        recorder.values.truncate(end);
+        recorder.elements.truncate(elements);
+    }
+
     private void steps(byte[] text, Outcome outcome) throws IOException, UnusualException {
-        new FastReader(new TextBuffer(new ByteArrayInputStream(text)), recorder, json, values).steps(outcome);
+        TextBuffer file = in;
+        in = new TextBuffer(text);
+        steps(outcome);
+        in = file;
     }
 
     private void steps(Outcome outcome) throws IOException, UnusualException {

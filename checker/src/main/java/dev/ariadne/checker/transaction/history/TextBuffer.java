@@ -3,14 +3,15 @@ package dev.ariadne.checker.transaction.history;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** A buffered byte stream. Bytes read since {@link #mark()} stay in the buffer. */
 final class TextBuffer {
     static final int END = -1;
     private static final int BUFFER = 1 << 16;
 
-    private final InputStream in;
-    private byte[] buffer = new byte[BUFFER];
+    private final @Nullable InputStream in;
+    private byte[] buffer;
     private int at;
     private int limit;
 
@@ -19,6 +20,13 @@ final class TextBuffer {
 
     TextBuffer(InputStream in) {
         this.in = in;
+        buffer = new byte[BUFFER];
+    }
+
+    TextBuffer(byte[] text) {
+        in = null;
+        buffer = text;
+        limit = text.length;
     }
 
     /** Returns the next byte, or {@link #END}. */
@@ -84,6 +92,9 @@ final class TextBuffer {
     }
 
     private boolean fill() throws IOException {
+        if (in == null) {
+            return false;
+        }
         int keep = mark < 0 ? at : mark;
         System.arraycopy(buffer, keep, buffer, 0, limit - keep);
         at -= keep;

@@ -7,7 +7,9 @@ import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
+import dev.ariadne.checker.history.ReadOptions;
 import dev.ariadne.checker.history.Recording;
+import dev.ariadne.checker.history.TransactionSteps;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Extracts transactions from histories of operations. An operation's value is a list of steps: {@code [:r key value]},
- * {@code [:append key element]} or {@code [:w key value]}, with keywords or strings as names. Read results are in the
- * completion. In a transaction that did not end with {@code :ok}, a read of nil has an unknown result.
+ * {@code [:append key element]} or {@code [:w key value]}, with keywords or strings as names. The completion repeats the
+ * steps of the invocation, with the results of the reads. In a transaction that did not end with {@code :ok}, a read of nil has an unknown result.
  */
 public final class TransactionReader {
     /** The number of bytes used to detect a file's format. */
@@ -47,13 +48,17 @@ public final class TransactionReader {
 
     /** Like {@link #read(Path, ObjectKind)}, and sorts the events by time if {@code byTime} is true. */
     public static TransactionHistory read(Path file, ObjectKind kind, boolean byTime) throws IOException {
-        TransactionHistory history = byTime ? null : readDirectly(file, kind);
-        return history != null ? history : of(JepsenReader.record(file, false, byTime), kind);
+        return read(file, kind, ReadOptions.DEFAULT.byTime(byTime));
+    }
+
+    /** Like {@link #read(Path, ObjectKind)}, with options. */
+    public static TransactionHistory read(Path file, ObjectKind kind, ReadOptions options) throws IOException {
+        TransactionHistory history = options.isPlain() ? readDirectly(file, kind) : null;
+        return history != null ? history : of(JepsenReader.record(file, options.keepingSessions()), kind);
     }
 
     /** Reads a file of plain events or of sessions. Returns null if the file needs {@link JepsenReader}. */
-    @Internal
-    public static @Nullable TransactionHistory readDirectly(Path file, ObjectKind kind) throws IOException {
+    private static @Nullable TransactionHistory readDirectly(Path file, ObjectKind kind) throws IOException {
         if (!Files.isRegularFile(file)) {
             return null;
         }
@@ -127,7 +132,7 @@ public final class TransactionReader {
     }
 
     private void steps(Operation operation) {
-        Object value = operation.ok() ? operation.output() : operation.input();
+        Object value = TransactionSteps.of(operation);
         if (!(value instanceof List<?> steps)) {
             throw malformed(operation, "a transaction must be a list of steps, not " + EdnWriter.excerpt(value));
         }
@@ -152,6 +157,8 @@ public final class TransactionReader {
             case "r", "read" -> {
                 if (value == null && operation.outcome() != Outcome.OK) {
                     recorder.readUnknown(key);
+                } else if (operation.ok() && operation.output() == null) {
+                    throw malformed(operation, "the response has no steps, so the results of the reads are missing");
                 } else if (kind == ObjectKind.LIST_APPEND && value != null && !(value instanceof List<?>)) {
                     throw malformed(
                             operation,

@@ -37,7 +37,7 @@ public final class IsolationChecker {
                 history.kind() == ObjectKind.LIST_APPEND ? new ListHistory(history) : new RegisterHistory(history);
     }
 
-    /** Decides whether a history satisfies {@code level}, and finds the strongest models that it satisfies. */
+    /** Decides whether a history satisfies {@code level}, and finds the strongest models that it satisfies. The decision is unknown if no committed transaction has a read. */
     public static IsolationVerdict check(TransactionHistory history, ConsistencyModel level) {
         return new IsolationChecker(history).check(level);
     }
@@ -65,6 +65,11 @@ public final class IsolationChecker {
         if (decision == null) {
             decision = Decision.of(
                     isImplied(level, decisions) || !excluded(occurrences).contains(level));
+        }
+        if (decision == Decision.HOLDS
+                && IntStream.range(0, history.steps())
+                        .noneMatch(step -> history.isRead(step) && history.ok(history.transactionOf(step)))) {
+            return new IsolationVerdict(history, level, Decision.UNKNOWN, List.of(), Set.of(), Set.of());
         }
         return new IsolationVerdict(
                 history,

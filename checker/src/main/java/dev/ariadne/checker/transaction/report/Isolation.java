@@ -21,21 +21,20 @@ public final class Isolation {
     /**
      * Asserts that the transactions recorded with {@link Recorder#transaction} satisfy an isolation level.
      *
-     * @throws AssertionError if they do not, if the search runs out of steps, or if no transaction with a step committed
+     * @throws AssertionError if they do not, if the search runs out of steps, or if no committed transaction has a read
      * @throws IllegalArgumentException if the history contains other operations, mixes lists and registers, or repeats a value
      */
     public static void assertHolds(ConsistencyModel level, Recorder recorder) {
         History history = recorder.history();
         ObjectKind kind = kind(history);
-        if (history.operations().stream()
-                .noneMatch(operation -> operation.ok() && !steps(operation).isEmpty())) {
-            throw AssertionMessages.nothingToCheck("isolation", "no transaction committed a read or a write", recorder);
-        }
         IsolationReport report =
                 new IsolationReport(IsolationChecker.check(TransactionReader.of(history, kind), level));
         if (report.decision() == Decision.BROKEN) {
             throw new AssertionError("The history is " + report.headline() + ".\n" + report.text() + report.strongest()
                     + "\n" + recorder);
+        }
+        if (report.isEmpty()) {
+            throw AssertionMessages.nothingToCheck("isolation", report.whyEmpty(), recorder);
         }
         if (report.decision() == Decision.UNKNOWN) {
             throw new AssertionError("The history could not be checked for " + level.title()

@@ -34,7 +34,7 @@ final class IsolationData {
         data.put("undecided", titles(report.verdict.undecided()));
         data.put("transactions", history.size());
         data.put("outcomes", report.verdict.outcomes().json());
-        data.put("remarks", report.remarks());
+        data.put("remarks", report.verdict.history().remarks());
         data.put("anomalies", report.shown.stream().map(this::anomaly).toList());
         return JsonWriter.print(data) + "\n";
     }

@@ -42,7 +42,7 @@ final class IsolationPage {
                 + report.verdict.history().size() + " transactions";
         out.append(beginning(source, facts, title(), report.strongest()));
         remarks(List.of(report.verdict.outcomes().text("transaction")), out);
-        remarks(report.remarks(), out);
+        remarks(report.verdict.history().remarks(), out);
         models();
         report.shown.forEach(this::anomaly);
         if (report.shown.isEmpty() && report.verdict.decision() == Decision.BROKEN) {

@@ -1,6 +1,5 @@
 package dev.ariadne.checker.transaction.report;
 
-import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.isolation.IsolationVerdict;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.model.Decision;
@@ -12,7 +11,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** Explains an isolation verdict as text, HTML or JSON. */
 public final class IsolationReport implements TransactionReport {
@@ -66,8 +64,7 @@ public final class IsolationReport implements TransactionReport {
             case HOLDS -> level;
             case BROKEN -> "not " + level + (shown.isEmpty() ? "" : ": " + String.join(", ", phenomena()));
             case UNKNOWN ->
-                "unknown whether " + level
-                        + (isEmpty() ? ": no transaction is committed" : ": the search ran out of steps");
+                "unknown whether " + level + (isEmpty() ? ": " + whyEmpty() : ": the search ran out of steps");
         };
     }
 
@@ -82,24 +79,18 @@ public final class IsolationReport implements TransactionReport {
         facts.add("model " + verdict.history().kind().title() + ", transactions "
                 + verdict.history().size());
         facts.add(verdict.outcomes().text("transaction"));
-        facts.addAll(remarks());
+        facts.addAll(verdict.history().remarks());
         return facts;
     }
 
-    /** Returns the remarks on how the history was read, and a warning if a pass does not rest on any read. */
-    List<String> remarks() {
-        TransactionHistory history = verdict.history();
-        List<String> remarks = new ArrayList<>(history.remarks());
-        if (decision() == Decision.HOLDS
-                && IntStream.range(0, history.steps())
-                        .noneMatch(step -> history.isRead(step) && history.ok(history.transactionOf(step)))) {
-            remarks.add("warning: no committed transaction has a read, so the verdict says little");
-        }
-        return remarks;
+    String whyEmpty() {
+        return verdict.outcomes().succeeded() == 0
+                ? "no transaction is committed"
+                : "no committed transaction has a read";
     }
 
     /** Returns whether there was nothing to check. */
-    private boolean isEmpty() {
+    boolean isEmpty() {
         return verdict.strongest().isEmpty() && verdict.occurrences().isEmpty();
     }
 

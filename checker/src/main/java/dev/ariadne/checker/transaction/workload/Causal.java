@@ -32,29 +32,28 @@ final class Causal {
             }
         }
         findings.fact("steps", steps);
-        if (steps == 0) {
-            findings.undecided("no operation succeeded");
+        if (history.operations().stream()
+                .noneMatch(each -> each.ok() && !each.function().equals("write"))) {
+            findings.undecided("no read succeeded");
         }
         return findings;
     }
 
     private static @Nullable String wrong(Operation operation, long value) {
-        Object seen = operation.argument();
-        return switch (operation.function()) {
-            case "write" ->
-                Objects.equals(seen, value + 1)
-                        ? null
-                        : "can't write " + Findings.name(seen) + " to register " + value + ", expected " + (value + 1);
-            case "read", "read-init" -> {
-                Object read = operation.output();
-                yield read == null || read.equals(value)
-                        ? null
-                        : "can't read " + Findings.name(read) + " from register " + value;
-            }
-            default ->
-                throw new IllegalArgumentException(
-                        Findings.place(operation) + ": no function " + Findings.name(operation.function())
-                                + " in this workload, which has read-init, read and write");
-        };
+        if (operation.function().equals("write")) {
+            Object written = operation.argument();
+            return Objects.equals(written, value + 1)
+                    ? null
+                    : "can't write " + Findings.name(written) + " to register " + value + ", expected " + (value + 1);
+        }
+        Object read = operation.keyWasMissing() ? Long.valueOf(0) : operation.output();
+        if (read == null && value > 0) {
+            throw new IllegalArgumentException(
+                    Findings.place(operation) + ": the verdict depends on the meaning of a read"
+                            + " that returned nil; record 0 for an empty register, and the type fail for a read without a result");
+        }
+        return read == null || read.equals(value)
+                ? null
+                : "can't read " + Findings.name(read) + " from register " + value;
     }
 }

@@ -1,8 +1,8 @@
 package dev.ariadne.checker.transaction.workload;
 
-import dev.ariadne.checker.edn.Keyword;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
+import dev.ariadne.checker.history.TransactionSteps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -58,17 +58,23 @@ final class LongFork {
 
     private static List<List<?>> steps(Operation operation) {
         List<List<?>> steps = new ArrayList<>();
-        if (operation.argument() instanceof List<?> all) {
-            for (Object each : operation.ok() && operation.output() instanceof List<?> answered ? answered : all) {
-                if (each instanceof List<?> step && step.size() == 3) {
-                    steps.add(step);
+        String function = operation.function().substring(0, 1);
+        if (TransactionSteps.of(operation) instanceof List<?> all
+                && (function.equals("w") || operation.output() != null)) {
+            for (Object each : all) {
+                if (!(each instanceof List<?> step
+                        && step.size() == 3
+                        && TransactionSteps.function(step).equals(function))) {
+                    steps.clear();
+                    break;
                 }
+                steps.add(step);
             }
         }
         if (steps.isEmpty()) {
             throw new IllegalArgumentException(Findings.place(operation)
                     + ": a long-fork value must be [[:w key 1]] or [[:r key nil] …], not "
-                    + Findings.name(operation.argument()));
+                    + Findings.name(operation.ok() ? operation.output() : operation.input()));
         }
         return steps;
     }
@@ -77,11 +83,9 @@ final class LongFork {
         Set<@Nullable Object> keys = new LinkedHashSet<>();
         Set<@Nullable Object> there = new LinkedHashSet<>();
         for (List<?> step : steps(read)) {
-            if (new Keyword("r").equals(step.get(0)) || "r".equals(step.get(0))) {
-                keys.add(step.get(1));
-                if (step.get(2) != null) {
-                    there.add(step.get(1));
-                }
+            keys.add(step.get(1));
+            if (step.get(2) != null) {
+                there.add(step.get(1));
             }
         }
         size = size == null ? keys.size() : size;

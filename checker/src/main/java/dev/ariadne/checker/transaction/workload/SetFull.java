@@ -39,7 +39,7 @@ final class SetFull {
     static Findings check(History history, WorkloadOptions options) {
         SetFull set = new SetFull(options);
         for (Operation operation : history.operations()) {
-            if (operation.function().equals("add")) {
+            if (!operation.function().equals("read")) {
                 Element element = set.elements.computeIfAbsent(operation.argument(), unused -> new Element());
                 element.added |= operation.outcome() != Outcome.FAIL;
                 if (operation.ok()) {
@@ -57,21 +57,22 @@ final class SetFull {
     }
 
     private void read(Operation read) {
-        if (!(read.output() instanceof Collection<?> all)) {
+        if (!((read.keyWasMissing() ? List.of() : read.output()) instanceof Collection<?> all)) {
             throw new IllegalArgumentException(Findings.place(read) + ": a read of a set must return its elements, not "
                     + Findings.name(read.output()));
         }
         Set<@Nullable Object> seen = new LinkedHashSet<>();
         for (Object each : all) {
-            String name = Findings.name(each);
             if (!seen.add(each)) {
-                findings.forbidden("duplicate", each, Findings.place(read) + " read " + name + " twice");
+                findings.forbidden("duplicate", each, Findings.place(read) + " read " + Findings.name(each) + " twice");
                 continue;
             }
             Element element = elements.computeIfAbsent(each, unused -> new Element());
             if (!element.added && element.reads.isEmpty()) {
                 findings.forbidden(
-                        "unexpected", each, Findings.place(read) + " read " + name + ", which was never added");
+                        "unexpected",
+                        each,
+                        Findings.place(read) + " read " + Findings.name(each) + ", which was never added");
             }
             element.known = Math.min(element.known, read.deadline());
             element.reads.add(reads.size());

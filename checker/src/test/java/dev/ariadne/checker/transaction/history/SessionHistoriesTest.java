@@ -13,7 +13,7 @@ class SessionHistoriesTest {
                 "'[x:=1]\r--- [x==2]' | line 2: expected a session separator",
                 "[[{\"events\":[{\"Read\":{\"version\":1}}]}]] | must have a \"variable\"",
                 "w(1,1,1,1) r(1,2,1,1) | line 1: expected r(",
-                "[[{\"events\":[]}]] [[]] | malformed JSON at ']] [[]]'",
+                "[[{\"events\":[]}]] [[]] | expected the end",
                 "[[{\"events\":[{\"Read\":{\"variable\":0},\"Write\":{\"variable\":0}}]}]] | must have one member",
                 "[[{\"events\":[{\"read\":{\"variable\":0}}]}]] | must have one member"
             })

@@ -37,7 +37,8 @@ class AgainstDefinitionsTest {
     /** Describes the error in the verdict on a seed's history, or returns null if it is correct. */
     private static @Nullable String disagreement(ObjectKind kind, long seed) {
         TransactionHistory history = RandomTransactions.of(kind, seed);
-        if (IntStream.range(0, history.size()).noneMatch(history::ok)) {
+        if (IntStream.range(0, history.steps())
+                .noneMatch(step -> history.isRead(step) && history.ok(history.transactionOf(step)))) {
             return null; // nothing to check
         }
         IsolationVerdict verdict = IsolationChecker.check(history, ConsistencyModel.STRICT_SERIALIZABLE);

@@ -74,7 +74,7 @@ class IsolationTest {
         history.transaction(0, transaction -> transaction.append("x", 1, IsolationTest::timeOut));
         assertThatThrownBy(() -> Isolation.assertHolds(SERIALIZABLE, history))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("Cannot check isolation: no transaction committed a read or a write.\n");
+                .hasMessageStartingWith("Cannot check isolation: no committed transaction has a read.\n");
     }
 
     @Test

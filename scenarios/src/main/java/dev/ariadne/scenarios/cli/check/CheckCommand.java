@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.check;
 
+import com.google.common.base.Preconditions;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnParser;
 import dev.ariadne.checker.edn.EdnWriter;
@@ -7,8 +8,7 @@ import dev.ariadne.checker.edn.Symbol;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
-import dev.ariadne.checker.history.OutcomeCounts;
-import dev.ariadne.checker.history.Readings;
+import dev.ariadne.checker.history.ReadOptions;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.checker.model.AnyFirst;
 import dev.ariadne.checker.model.Model;
@@ -23,16 +23,16 @@ import dev.ariadne.checker.search.Engine;
 import dev.ariadne.checker.search.InitialStateChooser;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
+import dev.ariadne.checker.search.NilReads;
 import dev.ariadne.checker.search.Verdict;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.report.TransactionReport;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.scenarios.cli.support.Arguments;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,7 +42,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -61,7 +60,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "2:usage error, unreadable or ambiguous file, or engines that disagree",
             "1:not linearizable, or the isolation level is violated",
-            "3:unknown, for example because the step budget ran out or no operation succeeded",
+            "3:unknown, for example because the step budget ran out or no read succeeded",
             "0:linearizable, or the isolation level holds"
         })
 public class CheckCommand extends BaseCommand implements Callable<Integer> {
@@ -74,11 +73,6 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
     private static final long STEPS_EACH = 100;
 
     private static final String NOTHING = ": no operation was found, so there is nothing to check";
-
-    /** The functions that need not observe anything to succeed. */
-    private static final Set<String> WRITES = Set.of("write", "put", "append", "add", "enqueue", "delete", "remove");
-
-    private static final Set<String> READS = Set.of("read", "get", "dequeue");
 
     /** The value of {@code --initial} that allows any initial state. */
     private static final Symbol UNKNOWN = new Symbol("unknown");
@@ -99,8 +93,12 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             this.exitCode = exitCode;
         }
 
-        static End of(Verdict verdict, History history) {
-            return of(decision(verdict, history));
+        static End of(Answer answer) {
+            return switch (answer) {
+                case LINEARIZABLE -> LINEARIZABLE;
+                case NOT_LINEARIZABLE -> NOT_LINEARIZABLE;
+                case UNKNOWN -> UNKNOWN;
+            };
         }
 
         static End of(Decision decision) {
@@ -157,11 +155,8 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
                     + " object (default: inferred from the history; always true for key-value and append-kv).")
     private @Nullable Boolean independent;
 
-    @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
-    private boolean byTime;
-
-    @Option(names = "--strict", description = "Reject a record whose outcome is unclear, instead of warning about it.")
-    private boolean isStrict;
+    @Mixin
+    private HistoryInput input = new HistoryInput();
 
     @Option(
             names = "--failed-cas",
@@ -174,8 +169,8 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             names = "--nil-read",
             paramLabel = "HOW",
             description =
-                    "The meaning of a read that returned nil. 'unknown' (default for registers and sets): the result"
-                            + " was not recorded. 'absent' (default for stores and queues): the object was empty.")
+                    "The meaning of a read that returned nil. 'absent' (default for stores and queues): the object was empty."
+                            + " 'unknown': the result was not recorded. The other models need this option if the verdict depends on it.")
     private @Nullable NilRead nilRead;
 
     @Option(
@@ -224,19 +219,34 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             }
             ModelOptions options = options();
             Object first = initial == null ? null : EdnParser.parseOne("--initial", initial);
-            Model<?> model = UNKNOWN.equals(first)
+            Model<?> model = first != null && UNKNOWN.equals(first)
                     ? Models.ofUnknownFirst(modelName, options)
                     : Models.named(modelName, first, options);
             if (level != null) {
-                return registers(level, first, options).exitCode;
+                return registers(level, model, first, options).exitCode;
             }
             Map<String, Engine> engines = CheckEngines.named(engineName);
-            Arguments.require(stepBudget == null || stepBudget > 0, "--budget must be at least 1, not " + stepBudget);
-            Arguments.require(jobs > 0, "--jobs must be at least 1, not " + jobs);
-            Arguments.require(
+            Preconditions.checkArgument(
+                    stepBudget == null || stepBudget > 0, "--budget must be at least 1, not %s", stepBudget);
+            Preconditions.checkArgument(jobs > 0, "--jobs must be at least 1, not %s", jobs);
+            Preconditions.checkArgument(
                     !writesReport() || files.size() == 1,
-                    "--html, --svg and --json require a single file, not " + files.size());
-            return all((file, name) -> check(file, name, model, first, options, engines)).exitCode;
+                    "--html, --svg and --json require a single file, not %s",
+                    files.size());
+            ReadOptions reading = input.options();
+            Boolean isKeyed = model.keyed() ? Boolean.TRUE : independent;
+            return all((file, name) -> {
+                        try (CheckProgress progress = new CheckProgress(name, err())) {
+                            return check(
+                                    name,
+                                    HistoryInput.read(file, reading, isKeyed, first),
+                                    model,
+                                    options,
+                                    engines,
+                                    progress);
+                        }
+                    })
+                    .exitCode;
         } catch (IllegalArgumentException | UsageException e) {
             return refuse(String.valueOf(e.getMessage())).exitCode;
         }
@@ -250,8 +260,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--initial, --budget, --failed-cas and --nil-read do not apply to " + modelName);
         }
-        TransactionCheck check =
-                new TransactionCheck(modelName, level, workload.options(), new HistoryInput(false, byTime, isStrict));
+        TransactionCheck check = new TransactionCheck(modelName, level, workload.options(), input.options());
         return all((file, name) -> {
             TransactionReport report = check.check(file);
             TransactionCheck.print(prefix(name), report, !noCertificate, out());
@@ -262,29 +271,36 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
     }
 
     /** Checks plain registers for a level weaker than linearizability. */
-    private End registers(String levelName, @Nullable Object first, ModelOptions options) {
+    private End registers(String levelName, Model<?> model, @Nullable Object first, ModelOptions options) {
         if (!modelName.equals("register") || !RegisterLevel.NAMES.contains(levelName) || writesReport()) {
             throw new IllegalArgumentException("--level supports list-append, rw-register, and register with "
                     + String.join(" or ", RegisterLevel.NAMES) + " (without --html, --svg or --json), not " + modelName
                     + " " + levelName);
         }
-        RegisterLevel wanted = new RegisterLevel(levelName, first, options.nilRead() == NilRead.ABSENT);
+        record Output(Decision decision, String text) {}
+        ReadOptions reading = input.options().keepingSessions();
         return all((file, name) -> {
-            Readings readings = new HistoryInput(independent, byTime, isStrict).read(file, false);
-            Recording recording = readings.usual();
-            if (recording.history().operations().isEmpty()) {
+            Recording recording = HistoryInput.read(file, reading, independent, first);
+            History history = recording.history();
+            if (history.operations().isEmpty()) {
                 return refuse(name + NOTHING);
             }
-            if (readings.strict() != null) {
-                PrintWriter silent = new PrintWriter(Writer.nullWriter());
-                recording = HistoryInput.compareReadings(
-                        readings,
-                        wanted.check("", recording.history(), false, silent),
-                        strict -> wanted.check("", strict.history(), false, silent));
-            }
-            Decision decision = wanted.check(prefix(name), recording.history(), !noCertificate, out());
-            withReadWarning(recording, End.of(decision)).remarks().forEach(out()::println);
-            return End.of(decision);
+            Output output = NilReads.check(
+                    model,
+                    history,
+                    each -> {
+                        boolean nilIsRead = options.nilRead() == NilRead.ABSENT || !each.equals(model);
+                        StringWriter text = new StringWriter();
+                        Decision decision = new RegisterLevel(levelName, first, nilIsRead)
+                                .check(prefix(name), history, !noCertificate, new PrintWriter(text));
+                        return new Output(decision, text.toString());
+                    },
+                    each -> each.decision == Decision.HOLDS
+                            ? Answer.LINEARIZABLE
+                            : each.decision == Decision.BROKEN ? Answer.NOT_LINEARIZABLE : Answer.UNKNOWN);
+            output.text.lines().forEach(out()::println);
+            recording.remarks().forEach(out()::println);
+            return End.of(output.decision);
         });
     }
 
@@ -361,71 +377,44 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         End check(String file, String name) throws IOException;
     }
 
+    /** The verdicts under one model, which has its initial states and one meaning of a nil read. */
+    private record Checked(Model<?> model, List<Partition> partitions, EngineVerdicts verdicts) {}
+
     private End check(
-            String file,
             String name,
+            Recording recording,
             Model<?> given,
-            @Nullable Object first,
             ModelOptions options,
-            Map<String, Engine> engines)
-            throws IOException {
-        Model<?> model;
-        Recording recording;
-        History history;
-        EngineVerdicts verdicts;
-        try (CheckProgress progress = new CheckProgress(name, err())) {
-            Readings readings = new HistoryInput(independent, byTime, isStrict).read(file, given.keyed(), first);
-            recording = readings.usual();
-            history = recording.history();
-            if (history.operations().isEmpty()) {
-                return refuse(name + NOTHING);
-            }
-            model = withInitialState(given, history);
-            verdicts = verdicts(model.partitions(history), engines, progress);
-            recording = HistoryInput.compareReadings(readings, decision(verdicts.verdict(), history), strict -> {
-                List<Partition> partitions =
-                        withInitialState(given, strict.history()).partitions(strict.history());
-                return decision(verdicts(partitions, engines, progress).verdict(), strict.history());
-            });
+            Map<String, Engine> engines,
+            CheckProgress progress) {
+        History history = recording.history();
+        if (history.operations().isEmpty()) {
+            return refuse(name + NOTHING);
         }
-        String disagreement = verdicts.disagreement();
+        Checked checked = NilReads.check(
+                given,
+                history,
+                each -> {
+                    Model<?> model = withInitialState(each, history);
+                    List<Partition> partitions = model.partitions(history);
+                    return new Checked(model, partitions, verdicts(partitions, engines, progress));
+                },
+                each -> each.verdicts.verdict().answer());
+        progress.close();
+        String disagreement = checked.verdicts.disagreement();
         if (disagreement != null) {
             return refuse(name + ": engines disagree, so one of them is wrong: " + disagreement);
         }
-        End end = print(name, history, verdicts, options);
-        recording = withReadWarning(recording, end);
+        Verdict verdict = checked.verdicts.verdict().about(history, checked.partitions);
+        print(name, history, verdict, checked.verdicts, options);
         recording.remarks().forEach(out()::println);
-        return explain(name, model, recording, verdicts.verdict(), end);
-    }
-
-    private static Decision decision(Verdict verdict, History history) {
-        return switch (verdict.answer()) {
-            case LINEARIZABLE -> OutcomeCounts.of(history).succeeded() == 0 ? Decision.UNKNOWN : Decision.HOLDS;
-            case NOT_LINEARIZABLE -> Decision.BROKEN;
-            case UNKNOWN -> Decision.UNKNOWN;
-        };
+        return explain(name, checked.model, recording, verdict, End.of(verdict.answer()));
     }
 
     private Model<?> withInitialState(Model<?> model, History history) {
         return model instanceof AnyFirst<?> any
                 ? InitialStateChooser.chosen(any, history, limits(any.partitions(history)))
                 : model;
-    }
-
-    /** Adds a warning to a pass that rests on no observed value. Writes alone can be ordered in any way. */
-    private static Recording withReadWarning(Recording recording, End end) {
-        if (end != End.LINEARIZABLE || recording.history().operations().stream().anyMatch(CheckCommand::observes)) {
-            return recording;
-        }
-        List<String> remarks = new ArrayList<>(recording.remarks());
-        remarks.add("warning: no successful read returned a value, so the verdict says little");
-        return new Recording(recording.history(), remarks);
-    }
-
-    private static boolean observes(Operation operation) {
-        return operation.ok()
-                && !WRITES.contains(operation.function())
-                && (operation.output() != null || !READS.contains(operation.function()));
     }
 
     /** Runs a check, and turns input errors into one-line messages. */
@@ -439,7 +428,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             return refuse(name + ": access denied");
         } catch (IOException e) {
             return refuse(name + ": " + FileErrors.reason(e));
-        } catch (EdnException | HistoryInput.AmbiguousHistoryException e) {
+        } catch (EdnException e) {
             return refuse(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             return refuse(name + ": " + e.getMessage());
@@ -473,7 +462,9 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
      * skipped.
      */
     private EngineVerdicts verdicts(List<Partition> partitions, Map<String, Engine> engines, CheckProgress progress) {
-        LinearizabilityChecker.refuseMalformed(partitions);
+        if (engines.size() > 1) { // otherwise every engine would seem not to support a malformed history
+            LinearizabilityChecker.refuseMalformed(partitions);
+        }
         Limits limits = limits(partitions);
         EngineVerdicts verdicts = new EngineVerdicts();
         for (Map.Entry<String, Engine> each : engines.entrySet()) {
@@ -499,29 +490,33 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         return End.REFUSED;
     }
 
-    private End print(String name, History history, EngineVerdicts verdicts, ModelOptions options) {
-        Verdict verdict = verdicts.verdict();
+    /** Prints the verdict. The lines of a pass are formatted, because the JVM needs about 10 ms to link each concatenation. */
+    private void print(String name, History history, Verdict verdict, EngineVerdicts verdicts, ModelOptions options) {
         String key = verdict.key() == null ? "" : ", key " + EdnWriter.excerpt(verdict.key());
-        OutcomeCounts counts = OutcomeCounts.of(history);
-        boolean isVacuous = counts.succeeded() == 0;
-        out().println(prefix(name)
-                + switch (verdict.answer()) {
-                    case LINEARIZABLE ->
-                        isVacuous ? "unknown: no operation succeeded, so there is nothing to check" : "linearizable";
-                    case NOT_LINEARIZABLE ->
-                        "not linearizable" + key + ": no order explains "
-                                + completion(history, verdict.event().orElseThrow());
-                    case UNKNOWN -> "unknown" + key + ": " + wellUpTo(verdict);
-                });
+        String headline = switch (verdict.answer()) {
+            case LINEARIZABLE -> "linearizable";
+            case NOT_LINEARIZABLE ->
+                "not linearizable" + key + ": no order explains "
+                        + completion(history, verdict.event().orElseThrow());
+            case UNKNOWN ->
+                "unknown" + key + ": "
+                        + (verdict.isVacuous()
+                                ? verdict.reason() + ", so there is nothing to check"
+                                : wellUpTo(verdict));
+        };
+        out().printf("%s%s%n", prefix(name), headline);
         verdicts.byEngine().forEach((engine, each) -> {
             boolean missing = each.answer() == Answer.UNKNOWN && verdict.answer() != Answer.UNKNOWN;
-            out().println("engine " + engine + ", operations " + each.operations() + ", partitions "
-                    + each.objects().size() + ", steps " + each.steps()
-                    + (missing ? ", unknown: " + wellUpTo(each) : ""));
+            out().printf(
+                            "engine %s, operations %s, partitions %s, steps %s%s%n",
+                            engine,
+                            each.operations(),
+                            each.objects().size(),
+                            each.steps(),
+                            missing ? ", unknown: " + wellUpTo(each) : "");
         });
-        out().println("model " + modelName + inWords(options));
-        out().println(counts.text("operation"));
-        return End.of(verdict, history);
+        out().printf("model %s%s%n", modelName, inWords(options));
+        out().println(verdict.outcomes().orElseThrow().text("operation"));
     }
 
     private static String wellUpTo(Verdict verdict) {
@@ -534,8 +529,12 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         String swap = options.failedCas() == FailedCas.IGNORE
                 ? ", a failed cas did not happen"
                 : ", a failed cas found another value";
-        String nil = options.nilRead() == NilRead.UNKNOWN ? ", a nil read is ignored" : ", a nil read found nothing";
-        return (Models.swaps(modelName) ? swap : "") + (Models.readsNil(modelName) ? nil : "");
+        String nil = switch (options.nilRead()) {
+            case UNKNOWN -> ", a nil read is ignored";
+            case ABSENT -> ", a nil read found nothing";
+            case UNSTATED -> "";
+        };
+        return (Models.swaps(modelName) ? swap : "").concat(Models.readsNil(modelName) ? nil : "");
     }
 
     /** Describes the operation that completes at the given event. */

@@ -53,6 +53,11 @@ final class CheckProgress implements AutoCloseable {
                 checked.incrementAndGet();
                 return verdict;
             }
+
+            @Override
+            public boolean showsAll(Model<?> model) {
+                return engine.showsAll(model);
+            }
         };
     }
 
@@ -72,6 +77,7 @@ final class CheckProgress implements AutoCloseable {
         timer.shutdown();
         if (shown) {
             line.clear();
+            shown = false;
         }
     }
 }

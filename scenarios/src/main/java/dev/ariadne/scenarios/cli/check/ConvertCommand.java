@@ -4,7 +4,7 @@ import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.checker.history.JsonLinesWriter;
 import dev.ariadne.checker.history.PorcupineWriter;
-import dev.ariadne.checker.history.Readings;
+import dev.ariadne.checker.history.Recording;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -51,20 +52,17 @@ public final class ConvertCommand extends BaseCommand implements Callable<Intege
                     + " object.")
     private boolean independent;
 
-    @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
-    private boolean byTime;
+    @Mixin
+    private HistoryInput input = new HistoryInput();
 
     @Override
     public Integer call() throws IOException {
         String name = HistoryInput.name(file);
         try {
             boolean keyed = independent || to == Notation.porcupine;
-            Readings readings = new HistoryInput(keyed, byTime, false).read(file, keyed);
-            Readings.Strict strict = readings.strict();
-            if (strict != null) {
-                err().println("warning: " + strict.doubt() + "; such operations are written as indeterminate");
-            }
-            History history = readings.usual().history();
+            Recording recording = HistoryInput.read(file, input.options().independent(keyed));
+            recording.remarks().forEach(err()::println);
+            History history = recording.history();
             PrintWriter out = out();
             switch (to) {
                 case edn -> JepsenWriter.write(history.withClientsRenumbered(), out);

@@ -3,87 +3,68 @@ package dev.ariadne.scenarios.cli.check;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.history.KeyedValues;
-import dev.ariadne.checker.history.Readings;
+import dev.ariadne.checker.history.ReadOptions;
 import dev.ariadne.checker.history.Recording;
-import dev.ariadne.checker.transaction.model.Decision;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
-/**
- * Reads histories for a command.
- *
- * @param independent whether values are pairs {@code [key value]}, or null to infer it
- * @param byTime whether to sort events by time
- * @param isStrict whether an unclear record is an error instead of a warning
- */
-record HistoryInput(@Nullable Boolean independent, boolean byTime, boolean isStrict) {
+/** Reads histories for a command, and has the options that describe a file. */
+final class HistoryInput {
     static final String STANDARD_INPUT = "-";
 
-    /** Reports an ambiguous record. The message begins with the record's position. */
-    static final class AmbiguousHistoryException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
+    @Option(names = "--by-time", description = "Sort events by time instead of reading them in file order.")
+    private boolean byTime;
 
-        AmbiguousHistoryException(String message) {
-            super(message);
-        }
-    }
+    @Option(
+            names = "--outcome",
+            paramLabel = "MEMBER",
+            description =
+                    "The member that states each outcome, with its values, as in 'state ok=done fail=rejected,full"
+                            + " missing=no_key mismatch=conflict unknown=*'. With 'none', every operation that returned has"
+                            + " succeeded (default: the members status and error).")
+    private @Nullable String outcome;
+
+    @Option(
+            names = "--omit",
+            paramLabel = "FUNCTION",
+            split = ",",
+            description = "Omit the operations with this function.")
+    private List<String> omitted = new ArrayList<>();
+
+    @Option(names = "--strict", description = "Reject a file with a member that the checker does not use.")
+    private boolean isStrict;
 
     /** Returns a file's name for messages. */
     static String name(String file) {
         return file.equals(STANDARD_INPUT) ? "standard input" : file;
     }
 
-    /** Reads a history. If {@code keyed} is true, values are always treated as pairs. */
-    Readings read(String file, boolean keyed) throws IOException {
-        return read(file, keyed, null);
+    ReadOptions options() {
+        ReadOptions options =
+                ReadOptions.DEFAULT.byTime(byTime).strict(isStrict).omit(omitted);
+        return outcome == null ? options : options.outcome(outcome);
     }
 
-    /** Like {@link #read(String, boolean)}. The model's initial value helps to distinguish keys from values. */
-    Readings read(String file, boolean keyed, @Nullable Object initial) throws IOException {
-        boolean paired = keyed || Boolean.TRUE.equals(independent);
-        Readings readings = file.equals(STANDARD_INPUT)
-                ? JepsenReader.readings(name(file), System.in, paired, byTime)
-                : JepsenReader.readings(Path.of(file), paired, byTime);
-        if (isStrict && readings.warning() != null) {
-            throw new AmbiguousHistoryException(readings.warning() + " (--strict makes this warning an error)");
-        }
-        return paired || independent != null ? readings : readings.map(each -> inferKeys(each, initial));
+    static Recording read(String file, ReadOptions options) throws IOException {
+        return file.equals(STANDARD_INPUT)
+                ? JepsenReader.record(name(file), System.in, options)
+                : JepsenReader.record(Path.of(file), options);
     }
 
     /**
-     * Compares the decision for the usual reading with that for the stricter reading. A correct system can produce a
-     * history that passes only in the usual reading, so that difference is normally not an error.
+     * Reads a history whose values may be pairs {@code [key value]}.
      *
-     * @return the usual reading, with a warning if it passes and the stricter reading does not
-     * @throws AmbiguousHistoryException if the decisions differ, and the usual reading has checked almost nothing
+     * @param independent whether they are pairs, or null to infer it
+     * @param initial the model's initial value, which helps to distinguish keys from values
      */
-    static Recording compareReadings(Readings readings, Decision usual, Function<Recording, Decision> check) {
-        Readings.Strict strict = readings.strict();
-        if (strict == null || usual == Decision.BROKEN) {
-            return readings.usual();
-        }
-        Decision other;
-        try {
-            other = check.apply(strict.recording());
-        } catch (IllegalArgumentException e) {
-            return readings
-                    .usual(); // the model cannot have returned such results, so the operations have not succeeded
-        }
-        if (other != usual && strict.addsSuccesses() && (usual == Decision.UNKNOWN || strict.isProbable())) {
-            throw new AmbiguousHistoryException(
-                    strict.doubt() + "; the verdict depends on whether such operations have succeeded");
-        }
-        if (other != Decision.BROKEN) {
-            return readings.usual();
-        }
-        List<String> remarks = new ArrayList<>(readings.usual().remarks());
-        remarks.add("warning: the history has a violation if the operations with unclear records have "
-                + (strict.addsSuccesses() ? "succeeded" : "failed") + "; --strict rejects such records");
-        return new Recording(readings.usual().history(), remarks);
+    static Recording read(String file, ReadOptions options, @Nullable Boolean independent, @Nullable Object initial)
+            throws IOException {
+        Recording recording = read(file, options.independent(Boolean.TRUE.equals(independent)));
+        return independent == null ? inferKeys(recording, initial) : recording;
     }
 
     private static Recording inferKeys(Recording recording, @Nullable Object initial) {

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.cli.check;
 
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
+import dev.ariadne.checker.edn.Symbol;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.OutcomeCounts;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
     static final List<String> NAMES = List.of("sequential", "causal");
 
+    private static final Symbol NIL = new Symbol("absent");
+
     /** Prints whether the history satisfies this level, and the violation if it does not. */
     Decision check(String prefix, History history, boolean explain, PrintWriter out) {
         Object repeated = writtenTwice(history);
@@ -42,8 +45,10 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
             printFacts(history, out);
             return Decision.UNKNOWN;
         }
-        if (OutcomeCounts.of(history).succeeded() == 0) {
-            out.println(prefix + "unknown whether " + name + ": no operation succeeded");
+        if (history.operations().stream()
+                .filter(this::tells)
+                .allMatch(each -> each.function().equals("write"))) {
+            out.println(prefix + "unknown whether " + name + ": no read succeeded");
             printFacts(history, out);
             return Decision.UNKNOWN;
         }
@@ -95,7 +100,7 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
             throw new IllegalArgumentException("event " + operation.invoked().event() + ": --level " + name
                     + " supports only read and write, not " + operation.function());
         }
-        return writes || (operation.ok() && (operation.output() != null || nilIsRead));
+        return writes || (operation.ok() && (operation.output() != null || nilIsRead || operation.keyWasMissing()));
     }
 
     /** Returns a value that is written twice to one register or equals the initial value, or null if there is none. */
@@ -123,7 +128,10 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
 
     private Operation transaction(Operation operation, boolean writes) {
         Object key = operation.key() == null ? "register" : operation.key();
-        Object seen = Objects.equals(operation.output(), initial) ? null : operation.output();
+        // Nil stands for the initial value in a transaction, so an empty register needs a value that was never written.
+        Object seen = Objects.equals(operation.output(), initial)
+                ? null
+                : Objects.requireNonNullElse(operation.output(), NIL);
         Object step = Arrays.asList(new Keyword(writes ? "w" : "r"), key, writes ? operation.argument() : seen);
         return operation.withCall(null, "txn", List.of(step), operation.ok() ? List.of(step) : null);
     }

@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.cli.check;
 
-import dev.ariadne.checker.history.Readings;
+import dev.ariadne.checker.history.ReadOptions;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
@@ -33,9 +33,9 @@ final class TransactionCheck {
     private final @Nullable ObjectKind kind;
     private final ConsistencyModel level;
     private final WorkloadOptions options;
-    private final HistoryInput input;
+    private final ReadOptions input;
 
-    TransactionCheck(String model, @Nullable String level, WorkloadOptions options, HistoryInput input) {
+    TransactionCheck(String model, @Nullable String level, WorkloadOptions options, ReadOptions input) {
         this.model = model;
         this.kind = Stream.of(ObjectKind.values())
                 .filter(each -> each.title().equals(model))
@@ -51,20 +51,10 @@ final class TransactionCheck {
 
     /** Checks a file or standard input. */
     TransactionReport check(String file) throws IOException {
-        if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null && !input.byTime() && !input.isStrict()) {
-            TransactionHistory history = TransactionReader.readDirectly(Path.of(file), kind);
-            if (history != null) {
-                return isolation(history);
-            }
+        if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null) {
+            return isolation(TransactionReader.read(Path.of(file), kind, input));
         }
-        Readings readings = input.read(file, false);
-        TransactionReport report = check(readings.usual());
-        Recording recording = HistoryInput.compareReadings(
-                readings, report.decision(), strict -> check(strict).decision());
-        return recording.remarks().equals(readings.usual().remarks()) ? report : check(recording);
-    }
-
-    private TransactionReport check(Recording recording) {
+        Recording recording = HistoryInput.read(file, kind == null ? input : input.keepingSessions());
         return kind == null
                 ? new WorkloadReport(model, Workloads.check(model, recording.history(), options), recording.remarks())
                 : isolation(TransactionReader.of(recording, kind));

@@ -26,7 +26,7 @@ class CheckCommandTest extends CheckFixture {
                 .containsExactly(
                         "linearizable",
                         "engine " + engine + ", operations 1, partitions 1, steps 1",
-                        "model cas-register, a failed cas did not happen, a nil read is ignored",
+                        "model cas-register, a failed cas did not happen",
                         "1 operation: 1 succeeded, 0 failed, 0 indeterminate");
         assertThat(err.toString()).isEmpty();
     }
@@ -40,7 +40,7 @@ class CheckCommandTest extends CheckFixture {
                 .containsExactly(
                         "not linearizable: no order explains event 1, where process 0 completes :read with 1",
                         "engine " + engine + ", operations 1, partitions 1, steps 1",
-                        "model cas-register, a failed cas did not happen, a nil read is ignored",
+                        "model cas-register, a failed cas did not happen",
                         "1 operation: 1 succeeded, 0 failed, 0 indeterminate");
     }
 
@@ -181,7 +181,7 @@ class CheckCommandTest extends CheckFixture {
                         "engine knossos-linear, operations 1, partitions 1, steps 1",
                         "engine knossos-wgl, operations 1, partitions 1, steps 1",
                         "engine knossos, operations 1, partitions 1, steps 1",
-                        "model register, a nil read is ignored",
+                        "model register",
                         "1 operation: 1 succeeded, 0 failed, 0 indeterminate");
     }
 
@@ -194,12 +194,12 @@ class CheckCommandTest extends CheckFixture {
             {:process 0, :type :ok, :f :read, :value nil}
             """;
         String model = "--model cas-register --initial 0";
-        assertThat(check(history, model)).isZero();
+        assertThat(check(history, model + " --nil-read unknown")).isEqualTo(3);
         assertThat(check(history, model + " --no-certificate --nil-read absent"))
                 .isEqualTo(1);
         assertThat(check(history, model + " --no-certificate --failed-cas observe"))
                 .isEqualTo(1);
-        assertThat(out.toString().lines().skip(5))
+        assertThat(out.toString().lines().skip(4))
                 .containsExactly(
                         "not linearizable: no order explains event 3, where process 0 completes :read with nil",
                         "engine auto, operations 1, partitions 1, steps 1",
@@ -208,7 +208,7 @@ class CheckCommandTest extends CheckFixture {
                         "not linearizable: no order explains event 1, where process 0 completes :cas [0 1], which"
                                 + " failed",
                         "engine auto, operations 2, partitions 1, steps 0",
-                        "model cas-register, a failed cas found another value, a nil read is ignored",
+                        "model cas-register, a failed cas found another value",
                         "2 operations: 1 succeeded, 1 failed, 0 indeterminate");
     }
 

@@ -58,7 +58,9 @@ class CheckCountsTest extends CheckFixture {
                 .isEqualTo(3);
         assertThat(out.toString())
                 .startsWith("unknown")
-                .contains("no operation succeeded", "3 operations: 0 succeeded, 0 failed, 3 indeterminate");
+                .contains(
+                        level.isEmpty() ? "no operation succeeded" : "no read succeeded",
+                        "3 operations: 0 succeeded, 0 failed, 3 indeterminate");
     }
 
     @Test
@@ -71,14 +73,12 @@ class CheckCountsTest extends CheckFixture {
     }
 
     @Test
-    void pass_without_a_successful_read_has_a_warning() throws IOException {
+    void history_without_a_successful_read_is_unknown() throws IOException {
         String history = STALE_READ.replaceFirst("@", "").replace("@", "timeout");
-        assertThat(check(history, "--model register")).isZero();
+        assertThat(check(history, "--model register")).isEqualTo(3);
         String append = "{:process 0 :type :%s :value [[:append :x 1]]}";
         assertThat(check(append.formatted("invoke") + append.formatted("ok"), "--model list-append"))
-                .isZero();
-        assertThat(out.toString())
-                .contains(
-                        "warning: no successful read returned a value", "warning: no committed transaction has a read");
+                .isEqualTo(3);
+        assertThat(out.toString()).contains("unknown: no read succeeded", "no committed transaction has a read");
     }
 }

@@ -86,11 +86,11 @@ class CheckInputTest {
 
     @Test
     void function_may_be_omitted_from_transactions_and_completions() throws IOException {
-        String transaction = operation(":a", "txn", "[[:append :x 1]]", "[[:append :x 1]]");
+        String transaction = operation(":a", "txn", "[[:r :x nil]]", "[[:r :x []]]");
         assertThat(check(transaction.replace(":f :txn", ""), "--model list-append"))
                 .isZero();
         String write = operation("write", "1");
-        assertThat(check(write.replace(":ok :f :write", ":ok"), "--model register"))
+        assertThat(check(write.replace(":ok :f :write", ":ok") + CheckFixture.READ_OF_ONE, "--model register"))
                 .isZero();
         assertThat(check(write.replace(":f :write", ""), "--model register")).isEqualTo(2);
         assertThat(output).contains("the invocation has no :f");

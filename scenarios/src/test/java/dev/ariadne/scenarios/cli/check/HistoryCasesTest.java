@@ -25,9 +25,9 @@ class HistoryCasesTest extends CheckFixture {
         times-go-back.jsonl        | register       | 1 | warning: times go back
         times-go-back.jsonl        | register --by-time | 0 | linearizable
         history.txt                | register       | 0 | operations 3
-        store                      | register       | 0 | operations 1
+        store                      | register       | 3 | operations 1
         test.jepsen                | register       | 2 | give history.edn
-        history.edn.gz             | register       | 0 | operations 1
+        history.edn.gz             | register       | 3 | operations 1
         list-append.edn            | multi-register | 2 | append
         call-and-return.json       | key-value      | 0 | operations 2
         """;

@@ -1,0 +1,234 @@
+package dev.ariadne.checker.history;
+
+import dev.ariadne.checker.edn.EdnWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns operations with timestamps into a history, by numbering their calls and returns in order of time.
+ *
+ * <p>Each client runs its operations in <em>lanes</em>, which become the processes of the history. The operations of a
+ * lane do not overlap, and an indeterminate operation ends its lane.
+ *
+ * <p>As in porcupine, operations overlap if one returns at the time at which the other is called. The exception is a
+ * client's own operations, which follow each other. If two clients used that exception at the same time, the event
+ * numbers would also order one client's operation before the other's. The second client therefore gets another lane,
+ * unless the order within sessions matters more than real time.
+ */
+final class Timeline {
+    /** An operation, and its place in the history once that is known. */
+    static final class Call {
+        private final long position;
+        private final Object client;
+        private final @Nullable Object key;
+        private final String function;
+        private final @Nullable Object input;
+        private final Outcome outcome;
+        private final @Nullable Object output;
+
+        /** The times. Until {@link #scale} has run, a time that is marked as a fraction holds the bits of a double. */
+        private long begin;
+
+        private long end = Long.MAX_VALUE;
+        private boolean beginIsFraction;
+        private boolean endIsFraction;
+        private boolean hasEnd;
+
+        Call(
+                long position,
+                Object client,
+                @Nullable Object key,
+                String function,
+                @Nullable Object input,
+                Outcome outcome,
+                @Nullable Object output) {
+            this.position = position;
+            this.client = client;
+            this.key = key;
+            this.function = function;
+            this.input = input;
+            this.outcome = outcome;
+            this.output = output;
+        }
+    }
+
+    private static final class Lane {
+        final long process;
+        final Object name;
+
+        /** The operation that was assigned last, or null. */
+        @Nullable
+        Call last;
+
+        /** The operation that has been invoked and has not completed, or null. */
+        @Nullable
+        Running running;
+
+        Lane(long process, Object name) {
+            this.process = process;
+            this.name = name;
+        }
+    }
+
+    /** The usable lanes of one client, and the number of lanes that it has ever had. */
+    private static final class Lanes {
+        final List<Lane> usable = new ArrayList<>();
+        int count;
+    }
+
+    private record Running(Call call, Lane lane, int number, int event) implements Comparable<Running> {
+        @Override
+        public int compareTo(Running other) {
+            return call.end == other.call.end ? event - other.event : Long.compare(call.end, other.call.end);
+        }
+    }
+
+    private final EventSource source;
+    private final boolean keepsSessions;
+    private final List<Call> calls = new ArrayList<>();
+    private final Clients clients = new Clients();
+    private final Map<Object, Lanes> lanes = new HashMap<>();
+    private final PriorityQueue<Running> running = new PriorityQueue<>();
+    private final List<Operation> operations = new ArrayList<>();
+    private boolean hasFractions;
+    private double latestCall;
+    private int events;
+
+    /** The lane that has called an operation at the time of its previous return, and that time. */
+    private @Nullable Lane continued;
+
+    private long continuedAt;
+
+    Timeline(EventSource source, boolean keepsSessions) {
+        this.source = source;
+        this.keepsSessions = keepsSessions;
+    }
+
+    /** Adds an operation. {@code end} is null if it has not returned. */
+    void add(Call call, Number begin, @Nullable Number end) {
+        call.beginIsFraction = begin instanceof Double;
+        call.begin = bits(begin);
+        if (end != null) {
+            call.hasEnd = true;
+            call.endIsFraction = end instanceof Double;
+            call.end = bits(end);
+        }
+        hasFractions |= call.beginIsFraction || call.endIsFraction;
+        // Only calls determine the unit, because some programs give an unfinished operation a huge return time.
+        latestCall = Math.max(latestCall, Math.abs(begin.doubleValue()));
+        calls.add(call);
+    }
+
+    private static long bits(Number time) {
+        return time instanceof Double fraction ? Double.doubleToLongBits(fraction) : time.longValue();
+    }
+
+    private void scale(Call call) {
+        double scale = Timestamps.scale(latestCall);
+        call.begin =
+                Math.round(scale * (call.beginIsFraction ? Double.longBitsToDouble(call.begin) : (double) call.begin));
+        call.end = Math.round(scale * (call.endIsFraction ? Double.longBitsToDouble(call.end) : (double) call.end));
+    }
+
+    History history() {
+        if (hasFractions) {
+            calls.forEach(this::scale);
+        }
+        calls.sort((one, other) ->
+                one.begin == other.begin ? Long.compare(one.end, other.end) : Long.compare(one.begin, other.begin));
+        List<Runnable> continuations = new ArrayList<>();
+        for (int i = 0; i < calls.size(); i++) {
+            Call call = calls.get(i);
+            if (call.end < call.begin) {
+                throw source.error(
+                        call.position,
+                        "an operation that returns at " + call.end + ", before its call at " + call.begin);
+            }
+            while (!running.isEmpty() && running.element().call.end < call.begin) {
+                complete(running.remove());
+            }
+            Lane lane = lane(call);
+            if (lane.running == null) {
+                invoke(call, lane);
+            } else {
+                continuations.add(() -> invoke(call, lane));
+            }
+            if (!continuations.isEmpty() && (i + 1 == calls.size() || calls.get(i + 1).begin != call.begin)) {
+                continuations.forEach(Runnable::run);
+                continuations.clear();
+            }
+        }
+        while (!running.isEmpty()) {
+            complete(running.remove());
+        }
+        return new History(operations);
+    }
+
+    /** Assigns a call to its client's first lane that is free. */
+    private Lane lane(Call call) {
+        Lanes own = lanes.computeIfAbsent(call.client, any -> new Lanes());
+        Lane free = null;
+        for (int i = 0; i < own.usable.size() && free == null; i++) {
+            free = canRun(own.usable.get(i), call) ? own.usable.get(i) : null;
+        }
+        if (free == null) {
+            own.count++;
+            String client = call.client instanceof String text ? text : EdnWriter.excerpt(call.client);
+            Object name = own.count == 1 ? call.client : client + "/" + own.count;
+            // The list distinguishes a further lane from a client that has the same name.
+            free = new Lane(clients.number(own.count == 1 ? name : List.of(call.client, own.count)), name);
+            own.usable.add(free);
+        }
+        free.last = call;
+        if (call.outcome == Outcome.UNKNOWN) {
+            own.usable.remove(free);
+        }
+        return free;
+    }
+
+    private boolean canRun(Lane lane, Call call) {
+        if (lane.last == null || lane.last.end < call.begin) {
+            return true;
+        }
+        boolean isTaken = continued != null && continued != lane && continuedAt == call.begin;
+        if (lane.last.end > call.begin || (isTaken && !keepsSessions)) {
+            return false;
+        }
+        continued = lane;
+        continuedAt = call.begin;
+        return true;
+    }
+
+    private void invoke(Call call, Lane lane) {
+        if (lane.running != null) {
+            running.remove(lane.running);
+            complete(lane.running);
+        }
+        Running invoked = new Running(call, lane, operations.size(), events++);
+        if (call.hasEnd) {
+            operations.add(null);
+            lane.running = invoked;
+            running.add(invoked);
+        } else {
+            operations.add(operation(invoked, null));
+        }
+    }
+
+    private void complete(Running invoked) {
+        operations.set(invoked.number, operation(invoked, new Moment(events++, invoked.call.end)));
+        invoked.lane.running = null;
+    }
+
+    private static Operation operation(Running invoked, @Nullable Moment completed) {
+        Call call = invoked.call;
+        Lane lane = invoked.lane;
+        Moment called = new Moment(invoked.event, call.begin);
+        Operation operation = new Operation(
+                lane.process, call.key, call.function, call.input, call.outcome, call.output, called, completed);
+        return lane.name instanceof Long ? operation : operation.named(lane.name);
+    }
+}

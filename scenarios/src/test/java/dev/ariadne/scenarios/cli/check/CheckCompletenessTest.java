@@ -1,0 +1,152 @@
+package dev.ariadne.scenarios.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.checker.history.History;
+import dev.ariadne.checker.history.JepsenReader;
+import dev.ariadne.checker.model.Models;
+import dev.ariadne.checker.search.Answer;
+import dev.ariadne.checker.search.Limits;
+import dev.ariadne.checker.search.LinearizabilityChecker;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that the command checks every part of a history, or rejects the file. */
+class CheckCompletenessTest extends CheckFixture {
+    private static final Limits LIMITS = Limits.steps(1_000);
+
+    /** Returns operations that run one after another. Each has a function, a request and a response. */
+    private static String history(String... parts) {
+        StringBuilder history = new StringBuilder();
+        for (int i = 0; i < parts.length; i += 3) {
+            String event = "{:process 0 :type :%s :f :%s :value %s}\n";
+            history.append(event.formatted("invoke", parts[i], parts[i + 1]));
+            history.append(event.formatted("ok", parts[i], parts[i + 2]));
+        }
+        return history.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "register, write",
+        "register --nil-read unknown, write",
+        "register --level sequential, write",
+        "register --level causal, write",
+        "register --initial unknown, write",
+        "set, add",
+        "set-full, add",
+        "counter, add"
+    })
+    void missing_key_is_a_read_of_an_empty_object(String model, String update) throws IOException {
+        String write = "{:op :" + update + " :input 1 :call 3 :return 4 :status 204}";
+        String missing = "{:op :read :call %s :return %<s :status 404}";
+        assertThat(check(write + missing.formatted(5), "--model " + model)).isEqualTo(1);
+        assertThat(check(write + missing.formatted(1), "--model " + model)).isEqualTo(model.equals("set-full") ? 3 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        register                    | write | 1          | read | nil
+        register --level sequential | write | 1          | read | nil
+        register --initial unknown  | write | 1          | read | nil
+        set                         | add   | 1          | read | nil
+        counter                     | add   | 1          | read | nil
+        multi-register              | txn   | [[:w 0 1]] | txn  | [[:r 0 nil]]
+        """)
+    void nil_read_needs_an_option_only_if_the_verdict_depends_on_it(
+            String model, String update, String value, String read, String nil) throws IOException {
+        String seen = model.equals("set") ? "[1]" : value.replace(":w", ":r");
+        assertThat(check(history(read, nil, nil, update, value, value), "--model " + model))
+                .isZero();
+
+        String lost = history(update, value, value, read, nil, seen, read, nil, nil);
+        assertThat(check(lost, "--model " + model)).isEqualTo(2);
+        assertThat(err.toString()).contains("--nil-read");
+        assertThat(check(lost, "--nil-read absent --model " + model)).isEqualTo(1);
+        assertThat(check(lost, "--nil-read unknown --model " + model)).isZero();
+        assertThat(check(lost + history(read, nil, seen.replace('1', '7')), "--model " + model))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void java_has_the_same_results() {
+        History lost = JepsenReader.parse("in", history("write", "1", "1", "read", "nil", "nil"), false);
+        assertThatThrownBy(() -> LinearizabilityChecker.check(Models.named("register", null), lost, LIMITS))
+                .hasMessageContaining("--nil-read");
+        History unread = new History(List.of(lost.operations().get(0)));
+        assertThat(LinearizabilityChecker.check(Models.register(), unread, LIMITS)
+                        .answer())
+                .isEqualTo(Answer.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        rw-register    | txn  | [[:r 1 nil] [:w 1 5]] | [[:r 1 nil]]            | step 2 is [:w 1 5] in the request, but missing
+        rw-register    | txn  | [[:r 1 nil] [:w 1 5]] | [[:r 1 nil] [:w 1 6]]   | step 2
+        rw-register    | txn  | [[:r 1 nil]]          | [[:r 1 nil] [:w 1 6]]   | step 2
+        rw-register    | txn  | [[:r 1 nil]]          | nil                     | the response has no steps
+        list-append    | txn  | [[:r 1 nil]]          | [[:r 2 []]]             | step 1
+        list-append    | txn  | [[:r 1 nil]]          | [[:append 1 1]]         | step 1
+        multi-register | txn  | [[:r 1 nil] [:w 1 5]] | [[:r 1 nil]]            | step 2
+        long-fork      | read | [[:r 1 nil]]          | [[:r 2 nil]]            | step 1
+        """)
+    void response_must_repeat_its_request(
+            String model, String function, String request, String response, String message) throws IOException {
+        assertThat(check(history(function, request, response), "--model " + model))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        bank           | transfer  | {:amount 1} | {0 1}
+        set-full       | broadcast | 1           | [1]
+        causal         | write     | 1           | 1
+        causal-reverse | write     | 1           | [1]
+        long-fork      | write     | [[:w 0 1]]  | [[:r 0 1]]
+        """)
+    void unknown_function_is_rejected_unless_it_is_omitted(String model, String update, String value, String seen)
+            throws IOException {
+        String history = history(update, value, value, "read", "nil", seen, "ping", "nil", "nil");
+        assertThat(check(history, "--model " + model)).isEqualTo(2);
+        assertThat(err.toString()).contains("--omit ping");
+        assertThat(check(history, "--omit ping --model " + model)).isZero();
+    }
+
+    @Test
+    void both_readers_of_transactions_name_the_same_unused_members() throws IOException {
+        String history = history("txn", "[[:r 1 nil]]", "[[:r 1 nil]] :node 1 :error :slow :retry nil");
+        check(history, "--model list-append");
+        check(history, "--model list-append --omit ping");
+        assertThat(out.toString().lines())
+                .filteredOn("ignored members: node, error"::equals)
+                .hasSize(2);
+    }
+
+    @Test
+    void unseen_indeterminate_transactions_do_not_exhaust_the_budget() throws IOException {
+        StringBuilder history = new StringBuilder();
+        for (int i = 1; i <= 40; i++) {
+            history.append("{:process %s :type :invoke :f :txn :value [[:w %<s 1]]}".formatted(i));
+        }
+        history.append(history("txn", "[[:w 0 1]]", "[[:w 0 1]]", "txn", "[[:r 7 nil]]", "[[:r 7 1]]"));
+        assertThat(check(history.toString(), "--model multi-register --budget 1000"))
+                .isZero();
+        assertThat(check(
+                        history + history("txn", "[[:r 0 nil]]", "[[:r 0 2]]"), "--model multi-register --budget 1000"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void wrong_read_of_a_counter_is_explained_by_its_bounds() throws IOException {
+        String history = history("add", "300", "300", "read", "nil", "300", "add", "40", "40", "read", "nil", "380");
+        assertThat(check(history, "--model counter")).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("read -> 380 must return 340. The sum was 300 for", "followed total 40", "add 40")
+                .doesNotContain("--initial");
+    }
+}
