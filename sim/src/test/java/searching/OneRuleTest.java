@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,8 @@ class OneRuleTest {
             thread_has_a_bug                              | Dead thread
             thread_of_a_strict_client_dies                | Uncaught NoSuchElementException
             thread_of_an_ordinary_test_dies               | Uncaught NoSuchElementException
+            main_thread_dies                              | the ledger is corrupt
+            nearly_all_operations_of_an_ordinary_test_fail | so the test checks little
             task_has_a_bug                                | Periodic task ended
             server_exits                                  | server exited with status 3, although no fault had happened
             attempt_has_a_bug                             | Programming error
@@ -56,7 +59,10 @@ class OneRuleTest {
     @CsvSource(delimiter = '|', textBlock = """
             thread_of_a_request_dies  | passed
             one_seed_has_no_success   | passed
+            low_rate_is_turned_off    | passed
+            task_of_a_pool_ends       | - An exception has ended a task of a thread pool on server
             optional_check_is_off     | passed
+            named_fault_has_few_seeds | - These faults never happened: READ_FAILURE
             usual_fault_never_happens | - These faults never happened: WRITE_FAILURE
             check_is_turned_off       | - The test has turned DEAD_THREAD off: the loader is optional
             """)
@@ -90,5 +96,12 @@ class OneRuleTest {
         assertThat(SAMPLES.summary(test)).contains("Findings: accepted");
         assertThat(failures(test, /* accepts= */ true)).isEmpty();
         assertThat(failures(test, /* accepts= */ false)).isEmpty();
+    }
+
+    @Test
+    void accepted_assertion_does_not_hide_a_dead_thread() throws IOException {
+        assertThat(failures("thread_dies_beside_a_failed_assertion", /* accepts= */ true))
+                .isEmpty();
+        assertThat(top.resolve(AcceptedFile.NAME)).content().contains("Assertion failed", "Dead thread");
     }
 }

@@ -3,6 +3,7 @@ package searching;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -41,6 +42,15 @@ class RuleSamples {
                             .scheduleAtFixedRate(
                                     () -> System.getProperty("absent").length(), 0, 1, TimeUnit.SECONDS);
                 }
+                case "loses its main thread" -> {
+                    new Thread(() -> Uninterruptibles.sleepUninterruptibly(ofSeconds(1_000))).start();
+                    Thread.sleep(500);
+                    throw new SecurityException("the ledger is corrupt");
+                }
+                case "loses a task" ->
+                    Executors.newSingleThreadExecutor().execute(() -> {
+                        throw new SecurityException("denied");
+                    });
                 case "exits" -> {
                     Thread.sleep(500);
                     System.exit(3);
@@ -197,11 +207,16 @@ class RuleSamples {
     }
 
     @SimTest(seeds = 2)
+    void named_fault_has_few_seeds(Sim sim) {
+        withFault(sim, FaultKind.READ_FAILURE);
+    }
+
+    @SimTest(seeds = 8)
     void named_fault_never_happens(Sim sim) {
         withFault(sim, FaultKind.READ_FAILURE);
     }
 
-    @SimTest(seeds = 2)
+    @SimTest(seeds = 8)
     void usual_fault_never_happens(Sim sim) {
         withFault(sim, FaultKind.WRITE_FAILURE);
     }
@@ -237,6 +252,34 @@ class RuleSamples {
     void check_is_turned_off(Sim sim) {
         sim.accept(GenericCheck.DEAD_THREAD, "the loader is optional");
         serve(sim, "has a bug");
+    }
+
+    @SimTest(seeds = 1)
+    void main_thread_dies(Sim sim) {
+        serve(sim, "loses its main thread");
+    }
+
+    @SimTest(seeds = 1)
+    void task_of_a_pool_ends(Sim sim) {
+        serve(sim, "loses a task");
+    }
+
+    @SimTest(seeds = 2)
+    void thread_dies_beside_a_failed_assertion(Sim sim) {
+        sim.workload("other", id -> assertThat(id).isNotEqualTo("other-1")).threads(1);
+        thread_dies_after_a_fault(sim);
+    }
+
+    @SimTest(seeds = 1)
+    void low_rate_is_turned_off(Sim sim) {
+        sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "the service is slow");
+        nearly_all_operations_fail(sim);
+    }
+
+    @Test
+    @OnMachine
+    void nearly_all_operations_of_an_ordinary_test_fail(Sim sim) {
+        nearly_all_operations_fail(sim);
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
+import dev.ariadne.sim.engine.batch.Coverage;
 import dev.ariadne.sim.engine.batch.Diagnoser;
 import dev.ariadne.sim.engine.batch.FindingLines;
 import dev.ariadne.sim.engine.batch.NotChecked;
@@ -83,8 +84,10 @@ final class OnMachineRunner {
     ResultNode.Results run() {
         Findings findings = new Findings(Acceptance.ofSearch(runner, options));
         NotChecked notChecked = new NotChecked(runner);
+        Coverage coverage = new Coverage();
         boolean hasCompleteRun = false;
         Execution passed = null;
+        RunResult last = null;
         RuntimeException assumption = null;
         for (long seed : seeds) {
             RunResult result = runner.run(seed, null);
@@ -110,12 +113,14 @@ final class OnMachineRunner {
                 passed = execution.orElseThrow();
                 hasCompleteRun |= findings.acceptance.isComplete(result);
                 notChecked.add(sim);
+                coverage.add(sim, /* generatesFaults= */ true);
+                last = result;
             } else if (assumption == null && result instanceof Skipped skipped) {
                 assumption = skipped.assumption();
             }
         }
         Function<Throwable, SimFailure> report = thrown -> new SimFailure(List.of(), thrown);
-        if (passed == null) {
+        if (passed == null || last == null) {
             // An assumption in the clean-up of a factory leaves the results of its dynamic tests valid.
             return new ResultNode.Results(
                     runs.latest()
@@ -125,11 +130,14 @@ final class OnMachineRunner {
                     report,
                     SimTestParts.forJupiter(Objects.requireNonNull(assumption)));
         }
+        for (SeedFailure failure : coverage.failures(last.seed(), /* isWhole= */ true, seeds.length)) {
+            findings.decideForBatch(failure, last);
+        }
         List<String> lines = Lists.newArrayList(Iterables.concat(
                 findings.saveAccepted(),
                 notChecked.shortLines(),
                 FindingLines.of(findings).lines()));
-        Optional<String> objection = findings.objection(hasCompleteRun);
+        Optional<String> objection = findings.objection(hasCompleteRun).or(findings::failureOfBatch);
         if (objection.isPresent()) {
             throw new SimFailure(List.of(objection.get()), null).followedBy(lines);
         } else if (!lines.isEmpty()) {

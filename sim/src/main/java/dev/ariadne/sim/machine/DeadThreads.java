@@ -1,7 +1,6 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,7 +14,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Finds the threads of one process that an uncaught exception has ended. A programming error always counts. Any other exception counts only if the
- * process has lost a thread: a pool replaces its workers, and the thread of a connection or a request is meant to end.
+ * process has lost a thread: the thread of a connection or a request is meant to end, and another one follows it.
  */
 @Internal
 public final class DeadThreads {
@@ -27,7 +26,7 @@ public final class DeadThreads {
     private final LongSupplier clock;
     private final List<Death> deaths = new ArrayList<>();
 
-    /** The kinds of the threads that have returned normally. */
+    /** The kinds of the threads that have returned normally, or have been replaced. */
     private final Set<String> shortLived = new LinkedHashSet<>();
 
     private final List<SimThread> dying = new ArrayList<>();
@@ -47,8 +46,13 @@ public final class DeadThreads {
 
     void died(SimThread thread, boolean isProgrammingError, Alarm alarm) {
         dying.add(thread);
-        if (deaths.size() < DEATHS_MAX && (isProgrammingError || ExecutorHooks.poolOf(thread.thread()) == null)) {
-            String kind = kindOf(thread);
+        String kind = kindOf(thread);
+        List<Death> earlier =
+                deaths.stream().filter(death -> death.kind.equals(kind)).toList();
+        if (!earlier.isEmpty() && earlier.size() + count(kind) > earlier.get(0).peers) {
+            shortLived.add(kind); // such a thread has started since the first death
+        }
+        if (deaths.size() < DEATHS_MAX) {
             String name = Resources.withoutNumbers(thread.name());
             deaths.add(new Death(name, kind, count(kind), clock.getAsLong(), isProgrammingError, alarm));
         }

@@ -45,14 +45,19 @@ public final class Secrets {
             .mapToInt(ending -> endingOf(ending, ending.length()))
             .collect(BitSet::new, BitSet::set, BitSet::or);
 
-    /** Follows a name in a header, a form, JSON, XML or a log. */
+    /** Follows a name in a header, a form, a multipart body, JSON, XML or a log. */
     private static final Pattern SEPARATOR =
-            Pattern.compile("]?=|\\\\*+[\"']\\s*+[:=]\\s*+|: ++|(?::| = )(?=\\\\*+[\"'])|>| ");
+            Pattern.compile("]?=|\\\\*+[\"']\\s*+[:=]\\s*+|: ++|(?::| = )(?=\\\\*+[\"'])"
+                    + "|(?: [\\w:]++=[^<>\\n]*+)?>|\\\\*+\"(?:\\r?\\n|\\\\r\\\\n){2}| ");
 
     private static final String SCHEME = "(?i:(?:Bearer|Basic|Token|ApiKey|Negotiate|NTLM|DPoP|OAuth) ++)?";
     private static final Pattern VALUE = Pattern.compile("\\[?(?:\"" + SCHEME + "(?! )((?:\\\\.|[^\"\\\\\\n])++)"
             + "|(?:\\\\++\"|')" + SCHEME + "(?! )([^\"'\\\\\\n]++)"
             + "|" + SCHEME + "+(?![{=]|//)([^\\s\"'&;<>\\\\]*[^\\s\"'&;<>\\\\,.:)\\]}]))");
+    /** Follows an unknown scheme in an Authorization header. It matches a token, or a list of parameters. */
+    private static final Pattern AFTER_SCHEME =
+            Pattern.compile(" ((?:=\\\\*+\"[^\"\\n]*+\"|, ?(?=\\w++=)|[^\\s\"'\\\\<>,\\]])++)");
+
     private static final Pattern ELEMENT = Pattern.compile("([^<\\n]++)</");
     private static final Pattern COOKIE =
             Pattern.compile("(?:\\[?\\\\*+\"?|\"?; *+)(?:(?i:path|domain|expires|max-age|samesite)=[^;\\\\\\n]*+"
@@ -202,8 +207,9 @@ public final class Secrets {
                 }
             }
         }
-        Matcher value =
-                (separator.group().equals(">") ? ELEMENT : VALUE).matcher(text).region(separator.end(), text.length());
+        Matcher value = (separator.group().endsWith(">") ? ELEMENT : VALUE)
+                .matcher(text)
+                .region(separator.end(), text.length());
         if (found.size() == before && value.lookingAt()) {
             Span span = Span.of(value);
             if (name.group("password") != null || !NUMBER.matcher(span.in(text)).matches()) {
@@ -211,6 +217,11 @@ public final class Secrets {
                         && separator.group().matches(":? +")
                         && PROSE.matcher(span.in(text)).matches();
                 found.add(new Span(span.start, span.end, mayBeProse));
+            }
+            Matcher rest = AFTER_SCHEME.matcher(text).region(span.end, text.length());
+            if (name.group().equals("authorization") && span.start == separator.end() && rest.lookingAt()) {
+                found.add(new Span(
+                        rest.start(1), rest.end(1), PROSE.matcher(rest.group(1)).matches()));
             }
         }
     }

@@ -30,6 +30,8 @@ class SecretsTest {
                 "{\"user\": \"bob\", \"password\": \"%s\", \"refreshToken\":\"%s\"}",
                 "post(\"/login\", \"{\\\"clientSecret\\\":\\\"%s\\\"}\")",
                 "<wsse:Password>%s</wsse:Password>",
+                "<Password Type=\"text\">%s</Password>",
+                "name=\"password\"\r\n\r\n%s\r\n--x",
                 "Login[user=bob, password=%s]",
                 "update users set password = '%s' where id = 1",
                 "-Daws.secretAccessKey=%s -Ddb.pass=%s",
@@ -37,6 +39,14 @@ class SecretsTest {
             })
     void credential_is_masked_in_its_place(String template) {
         assertThat(Secrets.mask(template.replace("%s", "k3Jx+9/Tq_w"))).isEqualTo(template.replace("%s", "***"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JWT %s", "Api-Key %s", "%s", "Digest username=\"bob\", response=\"%s\""})
+    void authorization_is_masked_with_any_scheme(String value) {
+        assertThat(Secrets.mask("Authorization: " + value.formatted("k3Jx9Tq_w") + "\r\nAccept: */*"))
+                .doesNotContain("k3Jx")
+                .endsWith("Accept: */*");
     }
 
     @ParameterizedTest

@@ -169,7 +169,7 @@ public final class BatchResults {
     void complete(boolean isWhole) {
         RunResult anyRun = first;
         if (anyRun != null && failures().isEmpty() && runner.isUsersTest() && !mayFailEveryOperation()) {
-            coverage.failures(anyRun.seed(), isWhole, count(statistics.runs()))
+            coverage.failures(anyRun.seed(), isWhole, seedsRun)
                     .forEach(failure -> findings.decideForBatch(failure, anyRun));
         }
         omissions.forEach(omission -> notChecked.addOmission("The search omitted " + omission));
@@ -254,7 +254,8 @@ public final class BatchResults {
 
     /** Returns the accepted findings that could explain why no operation has completed. */
     private Stream<Finding> acceptedInEveryRun() {
-        return findings.accepted().stream().filter(finding -> finding.runs() >= seedsRun - skippedRuns);
+        return findings.accepted().stream()
+                .filter(finding -> finding.isOfBatch() || finding.runs() >= seedsRun - skippedRuns);
     }
 
     private boolean mayFailEveryOperation() {
@@ -297,10 +298,7 @@ public final class BatchResults {
                                     + String.join(", ", report.faults().never()) + "."
                             : "");
         }
-        return findings.failing().stream()
-                .findFirst()
-                .map(finding -> finding.first.failure().violation().detail())
-                .orElse(null);
+        return findings.failureOfBatch().orElse(null);
     }
 
     /**

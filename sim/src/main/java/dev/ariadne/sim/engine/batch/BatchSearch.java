@@ -46,6 +46,7 @@ final class BatchSearch {
     private final Runner runner;
     private final Options options;
     private final SeedSelection selection;
+    private final long declaredSeeds;
     private final SearchTime time;
     private final BatchReports reports;
     private final BiConsumer<RunResult, Finding> onFailure;
@@ -74,6 +75,7 @@ final class BatchSearch {
         runner = batch.runner;
         options = batch.options;
         selection = batch.selection;
+        declaredSeeds = batch.settings.seeds();
         time = batch.time;
         effectsFiles = new EffectsFiles(runner, options);
         reports = batch.reports;
@@ -112,7 +114,8 @@ final class BatchSearch {
             results.unrepeated = sources.saved.unrepeated();
             results.complete(
                     /* isWhole= */ results.omissions.isEmpty()
-                            && options.shard().equals(Shard.ALL));
+                            && options.shard().equals(Shard.ALL)
+                            && selection.count() >= declaredSeeds);
         }
         return results;
     }
@@ -298,7 +301,7 @@ final class BatchSearch {
         if (progressFile != null) {
             sweep.ifPresentOrElse(begun -> begun.save(results.seedsRun), resumed::keepCoverage);
             Stream<Plan> found = results.findings.all().stream()
-                    .filter(finding -> !finding.isAccepted)
+                    .filter(finding -> !finding.isAccepted && !finding.isOfBatch())
                     .map(finding -> finding.planForNextJob)
                     .distinct()
                     .limit(SAVED_FINDINGS_MAX);

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Adds up what the runs of a batch exercised: their faults, operations and file systems. */
-final class Coverage {
+public final class Coverage {
     private final Map<String, Long> faults = new TreeMap<>();
 
     private final Set<String> fileSystems = new TreeSet<>();
@@ -71,7 +71,7 @@ final class Coverage {
         return lines;
     }
 
-    void add(Sim sim, boolean generatesFaults) {
+    public void add(Sim sim, boolean generatesFaults) {
         Map<String, Long> generated = generatesFaults ? Simulator.of(sim).faultCounts() : Map.of();
         generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         hasRequestedKinds |= !generated.isEmpty();
@@ -125,28 +125,33 @@ final class Coverage {
     }
 
     /**
-     * Returns the workloads that hardly ever succeed, and the faults that the test has named in vain. The usual kinds are exempt, because {@code
-     * Faults.usual()} requests them for any program.
+     * Returns the workloads that hardly ever succeed, and the faults that the test has named in vain.
      *
      * @param isWhole whether the batch has had all runs of its test, and so its whole chance of each fault
      */
-    List<SeedFailure> failures(long seed, boolean isWhole, String runs) {
+    public List<SeedFailure> failures(long seed, boolean isWhole, long runs) {
         List<SeedFailure> all = new ArrayList<>();
         for (SuccessRate rate : successRates.values()) {
             rate.check((violation, alarm) -> new SeedFailure(seed, "", violation, alarm))
                     .ifPresent(all::add);
         }
         for (String kind : missingFaults()) {
-            boolean isUsual = KindInfo.all().stream()
-                    .anyMatch(row -> row.kind().name().equals(kind) && row.usual() != KindInfo.Usual.NEVER);
-            if (isWhole && namedKinds.contains(kind) && !isUsual && !lacksFaults()) {
-                String detail = "The test requests the fault " + kind + ", but it never happened in " + runs
+            if (isWhole && namedKinds.contains(kind) && mustHappen(kind, runs) && !lacksFaults()) {
+                String detail = "The test requests the fault " + kind + ", but it never happened in "
+                        + Quantities.count(runs, "seed")
                         + ". Make the program use what that fault hits, run more seeds, or remove the fault.";
                 all.add(new SeedFailure(
                         seed, "", new Violation("Missing fault", 0, detail), new Alarm(detail).identifiedBy(kind)));
             }
         }
         return all;
+    }
+
+    /** {@code Faults.usual()} requests its kinds for any program, and a few seeds can miss any built-in kind by chance. */
+    private static boolean mustHappen(String kind, long seeds) {
+        return KindInfo.all().stream()
+                .filter(row -> row.kind().name().equals(kind))
+                .allMatch(row -> row.usual() == KindInfo.Usual.NEVER && seeds >= Sources.SWEEP_SEEDS_MIN);
     }
 
     /** Returns a phrase that names the file systems, or an empty string if no run had machines. */

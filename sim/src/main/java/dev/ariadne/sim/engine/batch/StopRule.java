@@ -8,6 +8,7 @@ import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -76,9 +77,9 @@ final class StopRule {
 
     private static boolean failsInSetup(Ended run, Finding failure) {
         boolean followsFault = failure.first.followsFault();
-        boolean neverSucceeds =
-                failure.first.failure().violation().check().equals(GenericCheck.FAILURE_WITHOUT_FAULT.title)
-                        && Simulator.of(run.sim()).operationCounts().completed() == 0;
+        boolean neverSucceeds = List.of(GenericCheck.FAILURE_WITHOUT_FAULT.title, GenericCheck.RECOVERY.title)
+                        .contains(run.violation().check())
+                && Simulator.of(run.sim()).operationCounts().completed() == 0;
         return Simulator.of(run.sim()).progress().hasFailedInSetup(followsFault)
                 || (isMisuse(failure) && !followsFault)
                 || neverSucceeds;

@@ -186,8 +186,8 @@ public final class Acceptance {
             return List.of();
         }
         Set<AcceptedFinding> imprecise = accepted.stream()
-                .flatMap(each ->
-                        named.get(each.id).stream().filter(entry -> entry.isImprecise() || !entry.names(each.id)))
+                .flatMap(each -> named.get(each.id).stream())
+                .filter(entry -> entry.isImprecise() || accepted.stream().noneMatch(each -> entry.names(each.id)))
                 .collect(ImmutableSet.toImmutableSet());
         AcceptedFile.update(top, file -> {
             for (Finding each : accepted) {

@@ -36,6 +36,7 @@ public final class Finding {
 
     private final List<Long> seeds = new ArrayList<>();
     private int runs;
+    boolean isOfBatch;
     private int endedRuns;
     private boolean alwaysFollowsFault = true;
 
@@ -74,6 +75,11 @@ public final class Finding {
     /** Returns the seeds of those runs that need no plan for a replay. */
     public List<Long> seeds() {
         return seeds;
+    }
+
+    /** Returns whether only all runs together show this finding. */
+    public boolean isOfBatch() {
+        return isOfBatch;
     }
 
     public int runs() {

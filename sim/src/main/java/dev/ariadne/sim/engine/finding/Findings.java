@@ -40,10 +40,21 @@ public final class Findings {
         return decide(Occurrence.allOf(run), spec, run, /* belongsToRun= */ true);
     }
 
-    /** Adds a failure that only all runs together show, and returns its finding unless it is accepted. */
-    public Optional<Finding> decideForBatch(SeedFailure failure, RunResult anyRun) {
-        List<Occurrence> occurrences = Occurrence.of(failure, /* endsRun= */ false, /* followsFault= */ false);
-        return decide(occurrences, RunSpec.ofSeed(anyRun.seed()), anyRun, /* belongsToRun= */ false);
+    /** Adds a failure that only all runs together show. It belongs to no time, so it neither precedes nor follows a fault. */
+    public void decideForBatch(SeedFailure failure, RunResult anyRun) {
+        Occurrence plain = Occurrence.of(failure, /* endsRun= */ false, /* followsFault= */ false)
+                .get(0);
+        Occurrence occurrence =
+                new Occurrence(plain.id(), failure, false, acceptance.has(plain, Qualifier.AFTER_FAULTS));
+        var unused = decide(List.of(occurrence), RunSpec.ofSeed(anyRun.seed()), anyRun, /* belongsToRun= */ false);
+    }
+
+    /** Returns the message of the first such failure that is not accepted. */
+    public Optional<String> failureOfBatch() {
+        return failing().stream()
+                .filter(finding -> finding.isOfBatch)
+                .findFirst()
+                .map(finding -> finding.first.failure().violation().detail());
     }
 
     private Optional<Finding> decide(List<Occurrence> occurrences, RunSpec spec, RunResult run, boolean belongsToRun) {
@@ -60,6 +71,7 @@ public final class Findings {
             Finding finding = all.get(id);
             if (finding == null || (finding.isAccepted && !isAccepted) || (finding.lacksOwnRun() && isFailure)) {
                 finding = new Finding(id, isAccepted, occurrence, spec, run, isFailure && belongsToRun);
+                finding.isOfBatch = !belongsToRun;
                 all.put(id, finding);
             }
             if (finding.isAccepted == isAccepted) {

@@ -160,8 +160,10 @@ public final class MavenCommand {
         } else if (isSecret && !name.endsWith("argLine") && !isUsed.test(name, value)) {
             return Optional.empty();
         }
-        return Optional.of(
-                BuildTool.quoted(property.group(1)) + "\"$" + Ascii.toUpperCase(Secrets.snakeCase(name)) + "\"");
+        String variable = Ascii.toUpperCase(Secrets.snakeCase(name));
+        // A variable such as PATH already has another meaning.
+        variable += System.getenv().getOrDefault(variable, value).equals(value) ? "" : "_VALUE";
+        return Optional.of(BuildTool.quoted(property.group(1)) + "\"$" + variable + "\"");
     }
 
     /** A replay chooses its own options, except those that describe the computer's servers and libraries. */

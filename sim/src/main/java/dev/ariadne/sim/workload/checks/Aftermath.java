@@ -14,7 +14,9 @@ import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.LoadCheck;
 import dev.ariadne.sim.workload.load.Reference;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -249,14 +251,17 @@ public final class Aftermath implements LoadCheck {
     private boolean isLoss(DeadThreads.Death death) {
         if (death.isProgrammingError() || !harness.alarms().settings.isOn(GenericCheck.DEAD_THREAD)) {
             return death.isProgrammingError();
-        } else if (harness.isUndisturbed() || death.nanos() < earliestSuspectTime()) {
-            Throwable root = Wording.rootOf(death.alarm());
-            return !(root instanceof IOException || root instanceof InterruptedException);
         }
-        return !hasReference
-                || harness.reference()
-                        .get(measurementOf(Usage.Kind.THREADS, death.name()))
-                        .isPresent();
+        Throwable root = Wording.rootOf(death.alarm());
+        if (harness.isUndisturbed() || death.nanos() < earliestSuspectTime()) {
+            return !(root instanceof IOException || root instanceof InterruptedException);
+        } else if (hasReference && harness.reference().get(OPERATIONS).isPresent()) {
+            return harness.reference()
+                    .get(measurementOf(Usage.Kind.THREADS, death.name()))
+                    .isPresent();
+        }
+        // The thread of a connection may end in this way, and only a reference run would show that.
+        return !(root instanceof EOFException || root.getClass() == SocketException.class);
     }
 
     /** A task that throws in the reference run too may do so on purpose. */
@@ -264,13 +269,17 @@ public final class Aftermath implements LoadCheck {
         if (usage.isProgrammingError()) {
             Alarm alarm = alarmOf(usage, "").formerly(GenericCheck.PROGRAMMING_ERROR.title, alarmOf(usage, ""));
             harness.alarms().raise(GenericCheck.DEAD_TASK, alarm);
-        } else if (harness.isUndisturbed()) {
-            return;
         } else if (usage.kind() == Usage.Kind.ENDED_TASKS) {
-            if (harness.alarms().settings.isOn(GenericCheck.DEAD_TASK) && (!hasReference || usualAmount(usage) == 0)) {
+            if (harness.isUndisturbed() || (hasReference && usualAmount(usage) > 0)) {
+                harness.alarms()
+                        .remarks
+                        .limit(usage.text().lines().findFirst().orElse("")
+                                + ". That happens without faults too, so it may be intended.");
+            } else {
                 raise(GenericCheck.DEAD_TASK, usage, "");
             }
         } else if (!usage.target().isEmpty()
+                && !harness.isUndisturbed()
                 && hasReference
                 && harness.schedule().dense().isEmpty()
                 && harness.alarms().settings.isOn(GenericCheck.RETRY_STORM)

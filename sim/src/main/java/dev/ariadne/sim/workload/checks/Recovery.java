@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.CheckSettings;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
@@ -182,7 +183,7 @@ public final class Recovery {
             if (failure != null && load.settings().expected().isEmpty() && usualPerMille() < 1_000) {
                 String detail = "Only " + usualPerMille() / 10 + "% of the operations of " + load.name()
                         + " succeed without faults. One failed with " + failure.text() + LoadAlarms.DECLARE;
-                LoadAlarms.raiseAt(harness, failure, GenericCheck.FAILURE_WITHOUT_FAULT, detail);
+                LoadAlarms.raiseAt(harness, failure, SuccessRate.checkFor(usualPerMille()), detail);
             }
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
             raiseEndless(load, oldest.get(), since);
@@ -214,11 +215,13 @@ public final class Recovery {
 
     /** Returns the rate with which the load has recovered. That is the rate of the reference run, unless all recent operations have succeeded. */
     public SuccessRate successRate() {
-        return new SuccessRate(
-                load.name(),
-                usualPerMille(),
-                1,
-                harness.alarms().settings.isOn(GenericCheck.RECOVERY) ? load.lastFailure() : null);
+        SuccessRate rate = new SuccessRate(load.name(), usualPerMille(), 1, load.lastFailure());
+        CheckSettings settings = harness.alarms().settings;
+        boolean isOff = !settings.isOn(SuccessRate.checkFor(rate.perMille()))
+                || rate.check((violation, alarm) -> violation)
+                        .flatMap(violation -> settings.textIgnoring(violation.check(), violation.detail()))
+                        .isPresent();
+        return isOff ? new SuccessRate(load.name(), 1_000, 1, null) : rate;
     }
 
     private String describeSilence() {

@@ -25,13 +25,17 @@ public record SuccessRate(
                 workload, perMille + other.perMille, runs + other.runs, example == null ? other.example : example);
     }
 
+    static GenericCheck checkFor(long perMille) {
+        return perMille == 0 ? GenericCheck.RECOVERY : GenericCheck.FAILURE_WITHOUT_FAULT;
+    }
+
     /** Reports a rate that is too low. */
     public <T> Optional<T> check(BiFunction<Violation, Alarm, T> report) {
         long percent = perMille / runs / 10;
         if (example == null || percent >= PERCENT_MIN) {
             return Optional.empty();
         }
-        GenericCheck check = perMille == 0 ? GenericCheck.RECOVERY : GenericCheck.FAILURE_WITHOUT_FAULT;
+        GenericCheck check = checkFor(perMille);
         String detail = "Only " + percent + "% of the operations of " + workload
                 + " succeed without faults, so the test checks little. One failed with " + example.text()
                 + "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.";
