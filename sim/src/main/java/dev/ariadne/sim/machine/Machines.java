@@ -14,7 +14,6 @@ import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
 import dev.ariadne.sim.schedule.Schedule;
-import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.socket.HostNames;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
@@ -58,10 +57,6 @@ public final class Machines {
     private Checks checks;
     private boolean interleavesFields;
     private @Nullable HttpProbe probe;
-
-    public Machines(World world, Supervisor supervisor, SimNetwork network) {
-        this(world, supervisor, network, new Schedule(world, Scheduling.RANDOM));
-    }
 
     public Machines(World world, Supervisor supervisor, SimNetwork network, Schedule schedule) {
         this.world = world;
@@ -111,11 +106,6 @@ public final class Machines {
     /** Allows thread switches before field accesses on machines that are added from now on. */
     public void interleaveFields() {
         interleavesFields = true;
-    }
-
-    /** Adds a machine that loads its programs through the current thread's context class loader. */
-    public Machine add(String name) {
-        return add(name, Thread.currentThread().getContextClassLoader());
     }
 
     /**

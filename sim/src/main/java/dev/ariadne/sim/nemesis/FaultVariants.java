@@ -3,7 +3,6 @@ package dev.ariadne.sim.nemesis;
 import dev.ariadne.sim.schedule.Step;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.IntUnaryOperator;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
@@ -64,11 +63,6 @@ public final class FaultVariants {
         return FaultForm.find(fault, List.of("node"))
                 .mapToInt(Integer.class::cast)
                 .findFirst();
-    }
-
-    /** Returns the {@linkplain Fault#duration duration} of a fault. */
-    public static OptionalLong durationOf(Fault fault) {
-        return fault.duration();
     }
 
     /** Returns a fault with another duration, or an instant fault unchanged. */

@@ -68,11 +68,6 @@ public final class HostNames {
         return address(name, NETWORK, 0, suffix >> 8, suffix & 0xff);
     }
 
-    /** Returns the first address of a host, without a name. */
-    public static InetAddress address(int host) {
-        return address(null, NETWORK, 0, host >> 8, host & 0xff);
-    }
-
     /** Returns the host that has or once had an address, or -1. */
     int hostAt(IpAddress address) {
         return addresses.hostOf(address.host());

@@ -147,10 +147,6 @@ final class Pack implements TrialRun {
         return group;
     }
 
-    List<Placed> placed() {
-        return placed;
-    }
-
     @Override
     public List<Trial> trials() {
         return Lists.transform(placed, Placed::trial);

@@ -10,7 +10,6 @@ import dev.ariadne.sim.agent.rewrite.RewrittenClass;
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.hook.classes.Names;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -24,17 +23,6 @@ public class ProgramClasses {
     private final boolean interleavesFields;
     private final boolean swapsStatics;
     private final boolean observesAccesses;
-    private volatile boolean retainsConstants;
-
-    /**
-     * @param files returns the class file for an internal name such as {@code org/acme/Main}, or null if there is none
-     * @param isOfProgram whether the class with an internal name is rewritten as part of the program
-     * @param interleavesFields whether every field access is a scheduling point
-     */
-    public ProgramClasses(
-            Function<String, byte @Nullable []> files, Predicate<String> isOfProgram, boolean interleavesFields) {
-        this(new Hierarchy(files, isOfProgram), RewriteCache.OFF, interleavesFields, false, false, Probes.NONE);
-    }
 
     /** Returns a rewriter for all classes that are not {@linkplain SharedClasses shared}. It keeps the classes of libraries in the disk cache. */
     public static ProgramClasses cached(
@@ -104,7 +92,7 @@ public class ProgramClasses {
 
     /** @param isUserCode whether the class reports its lines and exceptions to traced runs */
     public RewrittenClass rewriteReusable(byte[] file, boolean isUserCode) {
-        RewrittenClass rewritten = rewrite(file, isUserCode, readable -> {
+        return rewrite(file, isUserCode, readable -> {
             hierarchy.addIfUnknown(readable);
             // The user's code changes often, and its source lines are not part of a journal.
             return (isUserCode ? RewriteCache.OFF : cache)
@@ -123,10 +111,6 @@ public class ProgramClasses {
                                     observesAccesses,
                                     isUserCode));
         });
-        if (!rewritten.retainingBootstraps().isEmpty()) {
-            retainsConstants = true;
-        }
-        return rewritten;
     }
 
     /** Rewrites a class that a program generated or loads itself. The JVM initializes such a class. */
@@ -167,10 +151,5 @@ public class ProgramClasses {
     public @Nullable String holder(Class<?> type) {
         String holder = type.isInterface() ? hierarchy.holder(type.getName().replace('.', '/')) : null;
         return holder == null ? null : holder.replace('/', '.');
-    }
-
-    /** Whether no class rewritten so far has {@linkplain RewrittenClass#retainingBootstraps constants that prevent reuse}. */
-    public boolean areReusable() {
-        return !retainsConstants;
     }
 }
