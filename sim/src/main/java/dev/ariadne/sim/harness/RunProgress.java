@@ -62,8 +62,7 @@ public final class RunProgress {
     }
 
     /**
-     * Returns whether a failure shows a mistake in the test's setup: the run has not started its servers, or the operation of a workload never
-     * succeeds. An early assertion does not count, because later runs continue past it and can find other bugs.
+     * Returns whether a failure shows a mistake in the test's setup: the run has not started its servers.
      *
      * @param followsFault whether a fault may explain the failure
      */

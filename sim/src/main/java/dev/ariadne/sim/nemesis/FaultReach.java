@@ -17,7 +17,7 @@ public final class FaultReach {
     private final SimNetwork network;
     private final List<Integer> connected = new ArrayList<>();
 
-    /** @param all the machines that can share variables, or an empty list to follow only messages */
+    /** @param all the machines that can share variables */
     public FaultReach(SimNetwork network, Machine machine, List<Machine> all) {
         this.network = network;
         connected.add(machine.id());

@@ -18,9 +18,6 @@ final class Exchange {
     /** The moment at which the process began to connect, or to send on an open connection. */
     final Moment start;
 
-    /** Identifies the sending thread and, in a scheduled executor, the execution of its task. */
-    final long task;
-
     private String opening = "";
     private String operation = "";
     private long request;
@@ -35,9 +32,8 @@ final class Exchange {
     /** A time of the process's clock, and the process's work up to that time. */
     record Moment(long nanos, WorkCounter.Counts work) {}
 
-    Exchange(Moment start, long task) {
+    Exchange(Moment start) {
         this.start = start;
-        this.task = task;
         end = start;
     }
 

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -115,10 +116,6 @@ final class KnownValues {
         return new StringBuilder(text).reverse().toString();
     }
 
-    private interface Ranges {
-        void add(int start, int end);
-    }
-
     /** Finds values, and the beginnings of values that have been cut. */
     private static final class Index {
         final TreeSet<String> values = new TreeSet<>();
@@ -136,7 +133,7 @@ final class KnownValues {
             }
         }
 
-        void find(String text, Ranges found) {
+        void find(String text, BiConsumer<Integer, Integer> found) {
             int hash = 0;
             for (int start = 1 - LENGTH_MIN; start + LENGTH_MIN <= text.length(); start++) {
                 hash = roll(hash, text.charAt(start + LENGTH_MIN - 1));
@@ -147,7 +144,7 @@ final class KnownValues {
                         match = match.substring(0, match.length() - 1);
                     }
                     if (match.length() >= LENGTH_MIN) {
-                        found.add(start, start + match.length());
+                        found.accept(start, start + match.length());
                     }
                 }
             }

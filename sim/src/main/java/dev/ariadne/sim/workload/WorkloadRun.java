@@ -5,9 +5,10 @@ import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.checks.Aftermath;
 import dev.ariadne.sim.workload.checks.CheckedLoad;
-import dev.ariadne.sim.workload.checks.LoadChecks;
+import dev.ariadne.sim.workload.checks.ErrorRule;
 import dev.ariadne.sim.workload.checks.RequestSender;
 import dev.ariadne.sim.workload.checks.Symptoms;
+import dev.ariadne.sim.workload.checks.TimeLimitCheck;
 import dev.ariadne.sim.workload.http.ScriptRunner;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -53,7 +54,9 @@ final class WorkloadRun {
         symptoms = new Symptoms(workload.ids.acknowledged(), workload.retries, load::now);
         load.add(symptoms);
         load.add(aftermath);
-        LoadChecks.addAllTo(load);
+        // The first alarm of a run is its failure, so add a new check at the end.
+        load.add(TimeLimitCheck.of(load));
+        load.add(new ErrorRule(load));
         return load;
     }
 

@@ -22,9 +22,6 @@ public final class Finding {
     public final boolean isAccepted;
     public final Occurrence first;
 
-    /** The first run. Its plan names this finding. */
-    public final RunId run;
-
     /** The parts of the search that have chosen the first run. */
     public final List<String> origins;
 
@@ -45,9 +42,6 @@ public final class Finding {
         this.id = id;
         this.isAccepted = isAccepted;
         this.first = first;
-        run = new RunId(
-                result.seed(),
-                result.given() == null ? null : SavedPlans.of(result).withKnob(FindingId.KNOB, id.toString()));
         origins = spec.origins();
         planForNextJob = SavedPlans.forNextJob(result);
         failed = isFailure ? result : null;

@@ -183,7 +183,8 @@ public final class CoveragePage {
         body.append(list(heading, items));
     }
 
-    static String list(String heading, List<String> items) {
+    /** Returns a heading, which is HTML, and a list of texts, or an empty string if there are no texts. */
+    public static String list(String heading, List<String> items) {
         return items.isEmpty()
                 ? ""
                 : items.stream()

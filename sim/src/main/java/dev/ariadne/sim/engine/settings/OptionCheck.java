@@ -39,9 +39,6 @@ public final class OptionCheck {
     /** The options that also limit the report of a replayed {@code SimTest}. */
     private static final Set<SimOption> DEADLINES = Sets.immutableEnumSet(SimOption.TIME, SimOption.CPU);
 
-    /** The options of annotated tests that also control the varied runs of existing tests. */
-    private static final Set<SimOption> OF_VARIED_RUNS = Sets.immutableEnumSet(SimOption.VARY, SimOption.STRICT);
-
     /** A way to run tests in the simulator. */
     public enum TestKind {
         SIM_TEST("@SimTest", Scope.BATCH, Scope.REPLAY, Scope.ANNOTATED, Scope.SIM_TEST),
@@ -112,7 +109,7 @@ public final class OptionCheck {
         boolean runsExistingTests = !options.get(SimOption.ALL).orElse("false").equals("false");
         return Stream.of(SimOption.values())
                 .filter(option -> option != SimOption.ALL && !kind.scopes.contains(option.scope))
-                .filter(option -> !(kind == TestKind.EXISTING && OF_VARIED_RUNS.contains(option)))
+                .filter(option -> !(kind == TestKind.EXISTING && option == SimOption.VARY))
                 .filter(option -> !(kind == TestKind.ON_MACHINE && option == SimOption.ACCEPT))
                 .filter(option -> !(runsExistingTests && option.scope == Scope.EXISTING_TESTS))
                 .filter(option -> options.get(option).isPresent())

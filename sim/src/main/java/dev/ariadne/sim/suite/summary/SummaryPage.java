@@ -4,6 +4,7 @@ import static dev.ariadne.sim.story.Page.escape;
 
 import com.google.common.net.UrlEscapers;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.report.CoveragePage;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.story.RowsHtml;
 import dev.ariadne.sim.suite.summary.Summary.Entry;
@@ -60,11 +61,7 @@ final class SummaryPage {
     }
 
     private void addList(String heading, List<String> items) {
-        if (!items.isEmpty()) {
-            body.append("<h2>" + heading + "</h2>\n<ul>\n");
-            items.forEach(item -> body.append("<li>" + escape(item) + "</li>\n"));
-            body.append("</ul>\n");
-        }
+        body.append(CoveragePage.list("<h2>" + heading + "</h2>\n", items));
     }
 
     private void addFindings(String heading, List<Entry> entries) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A fault can make an operation fail if it {@linkplain FaultReach reaches} the workload, and its effects last until the system has recovered.
  */
-final class ErrorRule implements LoadCheck {
+public final class ErrorRule implements LoadCheck {
     private final Load load;
     private final Harness harness;
     private final HeldTime held;
@@ -42,7 +42,7 @@ final class ErrorRule implements LoadCheck {
     /** A failure, and the recent faults of which one must explain it. */
     private record Excused(Failure failure, List<Fault> faults) {}
 
-    ErrorRule(Load load) {
+    public ErrorRule(Load load) {
         this.load = load;
         harness = load.harness();
         silence = new SilentClient(load, harness);

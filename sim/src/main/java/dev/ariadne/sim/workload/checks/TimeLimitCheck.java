@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that each operation of a load ends within the limit that the test has declared. Only a fault or a hold on the workload's own machine can
  * delay a timeout, and only for as long as it lasts. Times are nanoseconds.
  */
-final class TimeLimitCheck implements LoadCheck {
+public final class TimeLimitCheck implements LoadCheck {
     /** Many timers check their deadlines only every 100 ms. */
     private static final long TIMER_SLACK = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -35,7 +35,7 @@ final class TimeLimitCheck implements LoadCheck {
     }
 
     /** Returns a check that does nothing if the test has not declared a limit. */
-    static LoadCheck of(Load load) {
+    public static LoadCheck of(Load load) {
         Duration limit = load.settings().timeLimit();
         return limit == null ? new LoadCheck() {} : new TimeLimitCheck(load, limit);
     }

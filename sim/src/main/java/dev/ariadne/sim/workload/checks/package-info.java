@@ -1,7 +1,7 @@
 /**
  * The generic checks of a load.
  *
- * <p>Most checks implement {@code LoadCheck}, and only watch the load. {@code LoadChecks} lists them. {@code Recovery}, {@code RecoveryConfirmation}, {@code CapacityProbe}, {@code
+ * <p>Most checks implement {@code LoadCheck}, and only watch the load. {@code WorkloadRun} adds them to it. {@code Recovery}, {@code RecoveryConfirmation}, {@code CapacityProbe}, {@code
  * IdleInspection} and {@code CheckedLoad} also need operations or idle time, so each has its own phase of the run.
  *
  * <p>A check first decides from the run alone whether anything is unusual. Only then does it consult the {@code Reference}, which costs one more run

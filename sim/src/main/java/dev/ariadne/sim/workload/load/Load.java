@@ -147,7 +147,7 @@ public final class Load {
 
     /** Returns the name of one of this load's measurements in the reference run. */
     public String measurement(String name) {
-        return Reference.measurementOf(name(), name);
+        return "workload" + Integer.toHexString(name().hashCode()) + "." + name;
     }
 
     public long now() {

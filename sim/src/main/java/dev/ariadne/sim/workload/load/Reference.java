@@ -52,11 +52,6 @@ public final class Reference {
         return new Reference(false, planned, run, saveKnob);
     }
 
-    /** Returns the name of one of a workload's measurements. */
-    static String measurementOf(String workload, String name) {
-        return "workload" + Integer.toHexString(workload.hashCode()) + "." + name;
-    }
-
     public boolean isBeingMeasured() {
         return isBeingMeasured;
     }

@@ -58,6 +58,16 @@ class OptionCheckTest {
     }
 
     @Test
+    void existing_tests_have_varied_runs_but_no_optional_checks() {
+        Options given = options(Map.of("sim.all", "true", "sim.vary", "true", "sim.strict", "true"));
+
+        assertThat(OptionCheck.withoutEffect(given, TestKind.EXISTING))
+                .singleElement()
+                .asString()
+                .startsWith("-Dsim.strict has no effect");
+    }
+
+    @Test
     void option_of_a_search_gets_a_warning_in_a_replay() {
         Options replay = options(Map.of("sim.seed", "7", "sim.seeds", "3", "sim.accept", "", "sim.shrink", "5"));
 

@@ -73,24 +73,11 @@ public final class ExecutorHooks {
 
     /** Returns the {@link ThreadPoolExecutor} whose worker a thread is, or null. */
     public static @Nullable Object poolOf(Thread thread) {
-        Object worker = workerOf(thread);
-        return worker == null ? null : Privileged.field(worker, worker.getClass(), "this$0");
-    }
-
-    /** Returns how many executions of tasks a worker of a scheduled executor has completed, or -1 for any other thread. */
-    public static long scheduledExecutionsOf(Thread thread) {
-        Object worker = workerOf(thread);
-        return worker != null && poolOf(thread) instanceof ScheduledThreadPoolExecutor
-                ? Guest.UNSAFE.getLong(worker, Guest.UNSAFE.objectFieldOffset(worker.getClass(), "completedTasks"))
-                : -1;
-    }
-
-    private static @Nullable Object workerOf(Thread thread) {
         boolean hasHolder = Runtime.version().feature() >= 19;
         Object code = Privileged.field(thread, Thread.class, hasHolder ? "holder" : "target");
         code = hasHolder && code != null ? Privileged.field(code, code.getClass(), "task") : code;
         return code != null && code.getClass().getName().equals("java.util.concurrent.ThreadPoolExecutor$Worker")
-                ? code
+                ? Privileged.field(code, code.getClass(), "this$0")
                 : null;
     }
 }
