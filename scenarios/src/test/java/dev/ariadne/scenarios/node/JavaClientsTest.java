@@ -10,6 +10,7 @@ import dev.ariadne.kvstore.command.KvOperation.Watch;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.kvstore.host.Access;
 import dev.ariadne.kvstore.host.AsyncKvClient;
+import dev.ariadne.kvstore.host.Backup;
 import dev.ariadne.kvstore.host.BackupCall;
 import dev.ariadne.kvstore.host.BlockingKvClient;
 import dev.ariadne.raft.host.Address;
@@ -79,10 +80,9 @@ class JavaClientsTest {
                 assertThat(((Outcome.Refused) misspelled.execute(PUT)).message())
                         .contains("kv_2:9121: the host name is unknown");
             }
-            assertThat(BackupCall.to(Address.parse("kv_1:9121"))
-                            .into(Path.of("/backup"))
-                            .keys())
-                    .isPositive();
+            Path backup = Path.of("/backup");
+            BackupCall.to(Address.parse("kv_1:9121")).into(backup);
+            assertThat(Backup.read(backup).state().map()).containsKey(KEY);
             Access tls = new Access(SSLContext.getDefault(), null);
             assertThatThrownBy(() -> AsyncKvClient.connect(tls, "kv_1:9121"))
                     .isInstanceOf(IllegalArgumentException.class)

@@ -4,8 +4,10 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
@@ -23,6 +25,7 @@ class ReplicaProcessTest {
         CompletableFuture<Void> fail = new CompletableFuture<>();
         Machine machine = sim.server("n1", () -> {
             var node = Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
+                    .wire(Wire.PLAIN)
                     .logger(log)
                     .closeOnExit()
                     .exitOnStop()
@@ -49,8 +52,10 @@ class ReplicaProcessTest {
 
     @SimTest(seeds = 1)
     void lost_directory_ends_the_process_with_status_1(Sim sim) {
+        sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The server is meant to exit.");
         Machine machine = sim.server("n1", () -> {
             Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
+                    .wire(Wire.PLAIN)
                     .logger(new RecordingLogger())
                     .exitOnStop()
                     .start();
@@ -63,6 +68,7 @@ class ReplicaProcessTest {
 
     @SimTest(seeds = 3)
     void main_thread_that_ends_with_the_replica_does_not_replace_the_exit_status(Sim sim) {
+        sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The server is meant to exit.");
         Machine machine = sim.server("n1", WaitingServer.class);
         sim.await("the exit", ofSeconds(10), () -> machine.exitStatus().isPresent());
         assertThat(machine.exitStatus()).hasValue(1);
@@ -72,6 +78,7 @@ class ReplicaProcessTest {
     public static final class WaitingServer {
         public static void main(String[] args) throws IOException {
             var node = Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
+                    .wire(Wire.PLAIN)
                     .logger(new RecordingLogger())
                     .exitOnStop()
                     .start();
