@@ -39,13 +39,14 @@ final class ClientView {
     /** The reads that were not compared for some operation, because its client may lack a cookie. */
     final Set<String> readsWithoutCookie = new TreeSet<>();
 
-    /**
-     * The responses that no serial order has.
-     *
-     * @param wrong the mismatches that are findings by themselves
-     * @param ofDeviations the responses of each operation that may show a deviation of its rows
-     */
-    record Mismatches(List<ClientMismatch> wrong, ListMultimap<Operation, ClientMismatch> ofDeviations) {}
+    /** The responses that no serial order has. */
+    static final class Mismatches {
+        /** The mismatches that are findings by themselves. */
+        final List<ClientMismatch> wrong = new ArrayList<>();
+
+        /** The responses of each operation that may show a deviation of its rows. */
+        final ListMultimap<Operation, ClientMismatch> ofDeviations = LinkedListMultimap.create();
+    }
 
     ClientView(Specification specification, Service service, Observer observer, List<Operation> priming) {
         this.specification = specification;
@@ -77,7 +78,7 @@ final class ClientView {
                 compareResponses(operation, trialsOf(operation, snapshot)).ifPresent(mismatches::add);
             }
         }
-        Mismatches result = new Mismatches(new ArrayList<>(), LinkedListMultimap.create());
+        Mismatches result = new Mismatches();
         mismatches.forEach(each -> addTo(result, each, snapshot));
         List<ClientMismatch> ofReads = awaitRightReads(added, snapshot);
         if (!ofReads.isEmpty()) {

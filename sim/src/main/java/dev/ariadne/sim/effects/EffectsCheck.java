@@ -232,10 +232,10 @@ public final class EffectsCheck {
             List<Difference> ofFurtherDatabases) {
         ClientView.Mismatches ofResponses = clientView.compare(
                 Stream.concat(ofLoad.stream(), priming.stream()).toList(), comparison.deviations);
-        Visibility visibility = new Visibility(comparison.deviations, ofResponses.ofDeviations(), clientView);
+        Visibility visibility = new Visibility(comparison.deviations, ofResponses.ofDeviations, clientView);
         Differences ofRows = new Differences(specification, comparison, operations);
         List<Difference> differences = new ArrayList<>(ofRows.all());
-        differences.addAll(ClientMismatch.describe(ofResponses.wrong().stream(), specification.settings.requests()));
+        differences.addAll(ClientMismatch.describe(ofResponses.wrong.stream(), specification.settings.requests()));
         differences.addAll(ofRows.ofDeviations(visibility.visible));
         differences.addAll(ofFurtherDatabases);
         differences.addAll(checkStatuses(operations, comparison.excuses));
