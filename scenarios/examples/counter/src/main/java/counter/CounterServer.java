@@ -17,7 +17,11 @@ import java.util.concurrent.Executors;
 public class CounterServer {
     public static void main(String[] args) throws IOException {
         var builder = Replica.builder(new Counter(), Path.of(args[0]), parseInt(args[1]), List.of(args[2].split(",")));
-        var node = builder.wire(Wire.PLAIN).snapshotEvery(20).closeOnExit().exitOnStop().start();
+        var node = builder.wire(Wire.PLAIN)
+                .snapshotEvery(20)
+                .closeOnExit()
+                .exitOnStop()
+                .start();
         var http = HttpServer.create(Address.parse(args[3]).resolve(), 0);
         http.createContext("/", call -> {
             var result = call.getRequestMethod().equals("POST") ? node.execute(INCREMENT) : node.read(Counter::value);

@@ -165,7 +165,7 @@ public final class TestParts {
     private static boolean endsAtOtherFinding(Plan plan, RunResult run) {
         return FindingId.of(plan)
                 .filter(own -> Occurrence.failuresOf(run).stream()
-                        .noneMatch(each -> each.id().place().equals(own.place())))
+                        .noneMatch(each -> each.id().place().equals(own.place()) || each.isNamedBy(own)))
                 .isPresent();
     }
 

@@ -34,9 +34,6 @@ public final class MavenCommand {
 
     private static final Pattern PROPERTY = Pattern.compile("(?s)(-[DP]([^=]*)=)(.*)");
 
-    /** An existing test gets all properties on its machine, where a framework may look them up under other spellings. */
-    private static final BiPredicate<String, String> ALL = (name, value) -> true;
-
     private MavenCommand() {}
 
     /**
@@ -53,7 +50,8 @@ public final class MavenCommand {
         } else {
             words.add(isFailsafe ? "verify" : "test");
             words.addAll(repeatedArguments(
-                    argumentsOfMaven(), SimOption.ALL.value().isPresent() ? ALL : PropertyUsers::exist));
+                    argumentsOfMaven(),
+                    SimOption.ALL.value().isPresent() ? MavenCommand::always : PropertyUsers::exist));
         }
         if (!module.isEmpty()) {
             String upstream =
@@ -68,6 +66,11 @@ public final class MavenCommand {
         }
         words.add(BuildTool.quoted((isFailsafe ? "-Dit.test=" : "-Dtest=") + test));
         return String.join(" ", words);
+    }
+
+    /** An existing test gets all properties on its machine, where a framework may look them up under other spellings. */
+    private static boolean always(String name, String value) {
+        return true;
     }
 
     /** Returns whether the plugin's replay gets {@code -am}. The other modes always get it, because their replay lines must not change. */
@@ -128,7 +131,7 @@ public final class MavenCommand {
 
     /** Returns the profiles and properties among Maven's arguments that a replay needs, quoted for the shell. */
     public static List<String> repeatedArguments(List<String> arguments) {
-        return repeatedArguments(arguments, ALL);
+        return repeatedArguments(arguments, MavenCommand::always);
     }
 
     /** @param isUsed returns whether the run may need a credential, given its name and its value */
