@@ -193,12 +193,19 @@ public final class JepsenReader {
         }
         return switch (type) {
             case "ok" -> option == null ? Meaning.OK : outcomes.stated(option, option.valueIn(event), event.position);
-            case "fail" -> Meaning.FAIL;
-            case "info" -> Meaning.UNKNOWN;
+            case "fail" -> negativeResponse(Meaning.FAIL);
+            case "info" -> negativeResponse(Meaning.UNKNOWN);
             default ->
                 throw error(source.field("type") + " must be :invoke, :ok, :fail or :info, not "
                         + EdnWriter.excerpt(event.type));
         };
+    }
+
+    /** Returns the meaning that the option lists for a missing key or a false comparison, and otherwise that of the type. */
+    private Meaning negativeResponse(Meaning ofType) {
+        OutcomeOption option = options.outcome;
+        Meaning listed = option == null ? null : option.meanings().get(RawEvent.text(option.valueIn(event)));
+        return listed == Meaning.MISSING || listed == Meaning.MISMATCH ? listed : ofType;
     }
 
     private void noteUnused(boolean isFailure) {

@@ -43,8 +43,16 @@ final class OperationRecords {
      */
     private final Map<String, @Nullable EdnException> misplacedValues = new LinkedHashMap<>();
 
-    /** The first error of a read. It may be the program's way to report a missing key. */
-    private @Nullable String errorOfRead;
+    /** Whether an operation has returned a result. Otherwise the history cannot pass. */
+    private boolean hasResult;
+
+    /** Whether a successful read has found no value, which shows that the program does not report that as an error. */
+    private boolean hasEmptyRead;
+
+    /** Whether an empty string is data, and not porcupine's value for a missing key. */
+    private boolean writesEmptyString;
+
+    private boolean readsEmptyString;
 
     private long position;
 
@@ -81,13 +89,11 @@ final class OperationRecords {
                 throw error;
             }
         }
-        List<String> remarks = new ArrayList<>(unused.remarks());
-        if (errorOfRead != null) {
-            remarks.add("reads with an error, such as " + errorOfRead
-                    + ", are indeterminate; use --outcome if an error means that the key is missing");
+        if (hasResult && !hasEmptyRead && (!readsEmptyString || writesEmptyString)) {
+            outcomes.rejectErrorOfRead();
         }
         History history = timeline.history();
-        return new Recording(options.isKeyed ? KeyedValues.apart(history) : history, remarks);
+        return new Recording(options.isKeyed ? KeyedValues.apart(history) : history, unused.remarks());
     }
 
     private void add(RawEvent record, boolean knowsAllWrites) {
@@ -121,6 +127,8 @@ final class OperationRecords {
         Object output = null;
         if (outcome == Outcome.OK) {
             output = meaning == Meaning.OK ? output(function) : meaning.output(function, null);
+            hasResult |= output != null;
+            noteEmptyValue(isRead, isRead ? output : input);
         }
         if (function.equals("cas") && meaning != Meaning.OK && meaning != Meaning.UNKNOWN) {
             misplacedValues.put(function, null); // the outcome states the result of the comparison
@@ -135,6 +143,12 @@ final class OperationRecords {
                 new Timeline.Call(position, client(), members.get(Role.KEY), function, input, outcome, output),
                 call,
                 completed);
+    }
+
+    private void noteEmptyValue(boolean isRead, @Nullable Object value) {
+        hasEmptyRead |= isRead && (value == null || value == Operation.MISSING_KEY);
+        readsEmptyString |= isRead && "".equals(value);
+        writesEmptyString |= !isRead && "".equals(value);
     }
 
     /** Replaces an input with its parts if it is a request, and not a value to store. */
@@ -172,7 +186,10 @@ final class OperationRecords {
 
     private Object client() {
         Object recorded = members.get(Role.CLIENT);
-        Object client = recorded == null ? "client" : Clients.client(recorded);
+        if (recorded == null) {
+            return Timeline.UNNAMED;
+        }
+        Object client = Clients.client(recorded);
         if (client instanceof Long || (client != null && Clients.isName(client))) {
             return client;
         }
@@ -227,7 +244,8 @@ final class OperationRecords {
         if (!isRead && !usesOutput(function, input)) {
             members.discard(Role.OUTPUT);
         }
-        if (!(members.get(Role.FOUND) instanceof Boolean) || function.equals("delete")) {
+        boolean mayBeResult = function.equals("delete") || (function.equals("cas") && !members.has(Role.OUTPUT));
+        if (!(members.get(Role.FOUND) instanceof Boolean) || mayBeResult) {
             members.discard(Role.FOUND);
         }
         if (stated == null) {
@@ -235,9 +253,6 @@ final class OperationRecords {
         }
         if (end == null && stated.outcome(function, input) == Outcome.OK) {
             throw error("the operation has a response but no return time; add " + source.field("return"));
-        }
-        if (isRead && errorOfRead == null && isEmpty(members.get(Role.STATUS)) && !isEmpty(members.get(Role.ERROR))) {
-            errorOfRead = EdnWriter.excerpt(members.get(Role.ERROR));
         }
         return stated;
     }
@@ -268,7 +283,9 @@ final class OperationRecords {
         if (function.equals("write")) {
             requireValue(function, members.has(Role.INPUT) || members.has(Role.VALUE), "input");
         }
-        return output;
+        // A transaction without a separate request has its steps and their results in one member.
+        boolean isOneMember = output == null && function.equals(Transaction.FUNCTION) && !members.has(Role.INPUT);
+        return isOneMember ? members.get(Role.VALUE) : output;
     }
 
     private @Nullable Object valueOfRead(String function) {

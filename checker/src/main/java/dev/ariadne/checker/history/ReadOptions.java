@@ -75,8 +75,10 @@ public final class ReadOptions {
         return copy;
     }
 
-    /** Keeps the order of each client's records despite equal timestamps, for the levels that depend on that order. */
-    @Internal
+    /**
+     * Keeps the order of each client's records despite equal timestamps. Use it for a level that ignores real time,
+     * because equal timestamps may then also order different clients.
+     */
     public ReadOptions keepingSessions() {
         ReadOptions copy = copy();
         copy.keepsSessions = true;

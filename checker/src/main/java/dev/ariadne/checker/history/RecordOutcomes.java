@@ -44,6 +44,9 @@ final class RecordOutcomes {
 
     private @Nullable String statusName;
 
+    /** The first read that has returned an error. */
+    private @Nullable Unclear errorOfRead;
+
     RecordOutcomes(EventSource source, ReadOptions options) {
         this.source = source;
         this.option = options.outcome;
@@ -70,6 +73,12 @@ final class RecordOutcomes {
                 note(members.path(Role.ERROR), error, RecordMembers.isEmpty(error) ? Meaning.OK : Meaning.UNKNOWN);
             }
             if (!RecordMembers.isEmpty(error)) {
+                if (errorOfRead == null && hasReturn && Meaning.isRead(function)) {
+                    String name = members.path(Role.ERROR);
+                    String cause = "the read has " + describe(name, error)
+                            + ", and no other read shows how the program reports a missing key";
+                    errorOfRead = new Unclear(record.position, cause, List.of(name), false);
+                }
                 return Meaning.UNKNOWN;
             }
             boolean hasStatus = members.has(Role.STATUS);
@@ -155,6 +164,16 @@ final class RecordOutcomes {
         if (firstBare >= 0 && statusName != null) {
             String cause = "the record has no " + source.field(statusName) + ", although other records have one";
             throw error(new Unclear(firstBare, cause, List.of(statusName), false));
+        }
+    }
+
+    /** Rejects a file without statuses in which a read has returned an error, because that error may hide lost data. */
+    void rejectErrorOfRead() {
+        if (errorOfRead != null && statusName == null) {
+            if (firstBare >= 0) {
+                note(errorOfRead.members.get(0), null, Meaning.OK);
+            }
+            throw error(errorOfRead);
         }
     }
 

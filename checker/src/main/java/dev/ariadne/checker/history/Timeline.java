@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * unless the order within sessions matters more than real time.
  */
 final class Timeline {
+    /** The client of records that name none. They may come from any number of clients. */
+    static final String UNNAMED = "client";
+
     /** An operation, and its place in the history once that is known. */
     static final class Call {
         private final long position;
@@ -195,7 +198,8 @@ final class Timeline {
             return true;
         }
         boolean isTaken = continued != null && continued != lane && continuedAt == call.begin;
-        if (lane.last.end > call.begin || (isTaken && !keepsSessions)) {
+        boolean mayOrderOthers = isTaken || call.client.equals(UNNAMED);
+        if (lane.last.end > call.begin || (mayOrderOthers && !keepsSessions)) {
             return false;
         }
         continued = lane;

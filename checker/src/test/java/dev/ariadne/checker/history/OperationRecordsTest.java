@@ -79,6 +79,7 @@ class OperationRecordsTest {
         put | "status":"ok","status":"fail"      | "status" twice
         cas | "status":409                       | the meaning of "status" = 409 is not known
         cas | "status":"ok","matched":false      | no cas has the member "swapped"
+        cas | "status":"ok","found":false        | no cas has the member "swapped"
         cas | "result":"conflict"                | must be true or false
         get | "status":"ok","data":"1"           | no get has the member "output", and this one has "data"
         get | "status":"ok","output":{"data":1}  | no get has the member "output", and this one has "output.data"

@@ -48,13 +48,13 @@ public final class TransactionReader {
 
     /** Like {@link #read(Path, ObjectKind)}, and sorts the events by time if {@code byTime} is true. */
     public static TransactionHistory read(Path file, ObjectKind kind, boolean byTime) throws IOException {
-        return read(file, kind, ReadOptions.DEFAULT.byTime(byTime));
+        return read(file, kind, ReadOptions.DEFAULT.byTime(byTime).keepingSessions());
     }
 
-    /** Like {@link #read(Path, ObjectKind)}, with options. */
+    /** Like {@link #read(Path, ObjectKind)}, with options. A level without real time needs {@link ReadOptions#keepingSessions}. */
     public static TransactionHistory read(Path file, ObjectKind kind, ReadOptions options) throws IOException {
         TransactionHistory history = options.isPlain() ? readDirectly(file, kind) : null;
-        return history != null ? history : of(JepsenReader.record(file, options.keepingSessions()), kind);
+        return history != null ? history : of(JepsenReader.record(file, options), kind);
     }
 
     /** Reads a file of plain events or of sessions. Returns null if the file needs {@link JepsenReader}. */

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.cli.check;
 
 import dev.ariadne.checker.history.ReadOptions;
 import dev.ariadne.checker.history.Recording;
+import dev.ariadne.checker.transaction.graph.Graph.Time;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.history.TransactionReader;
@@ -46,7 +47,7 @@ final class TransactionCheck {
         }
         this.level = level == null ? ConsistencyModel.STRICT_SERIALIZABLE : ConsistencyModel.named(level);
         this.options = options;
-        this.input = input;
+        this.input = IsolationChecker.time(this.level) == Time.REALTIME ? input : input.keepingSessions();
     }
 
     /** Checks a file or standard input. */
@@ -54,7 +55,7 @@ final class TransactionCheck {
         if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null) {
             return isolation(TransactionReader.read(Path.of(file), kind, input));
         }
-        Recording recording = HistoryInput.read(file, kind == null ? input : input.keepingSessions());
+        Recording recording = HistoryInput.read(file, input);
         return kind == null
                 ? new WorkloadReport(model, Workloads.check(model, recording.history(), options), recording.remarks())
                 : isolation(TransactionReader.of(recording, kind));

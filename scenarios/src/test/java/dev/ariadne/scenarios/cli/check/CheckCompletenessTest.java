@@ -73,6 +73,73 @@ class CheckCompletenessTest extends CheckFixture {
     }
 
     @Test
+    void error_of_a_read_is_rejected_unless_the_file_has_another_form_for_a_missing_key() throws IOException {
+        String lost = """
+                {"op":"write","input":1,"call":3,"return":4}
+                {"op":"read","output":1,"call":5,"return":6}
+                {"op":"read","call":7,"return":8,"error":"E2"}
+                """;
+        assertThat(check(lost, "--model register")).isEqualTo(2);
+        assertThat(err.toString()).contains("history.edn:3:1: ", "--outcome 'error ok=null fail= unknown=E2'");
+        assertThat(check(lost, "--model register --outcome %s", "error ok=null missing=E2"))
+                .isEqualTo(1);
+        assertThat(check(lost, "--model register --outcome %s", "error ok=null unknown=E2"))
+                .isZero();
+        String empty = "{\"op\":\"read\",\"output\":null,\"call\":1,\"return\":2}";
+        assertThat(check(lost + empty, "--model register")).isZero();
+    }
+
+    @Test
+    void option_can_name_a_missing_key_in_a_failed_event() throws IOException {
+        String lost = history("write", "1", "1", "read", "nil", "1")
+                + "{:process 0 :type :invoke :f :read} {:process 0 :type :fail :f :read :error :absent}";
+        assertThat(check(lost, "--model register --outcome %s", "error ok=null missing=absent"))
+                .isEqualTo(1);
+        assertThat(check(lost, "--model register --outcome %s", "error ok=*")).isZero();
+    }
+
+    @Test
+    void equal_times_do_not_order_records_without_a_client() throws IOException {
+        String history = """
+                {:op :write :input 1 :call 1 :return 2}
+                {:op :write :input 2 :call 3 :return 5}
+                {:op :read :output 1 :call 5 :return 6}
+                """;
+        assertThat(check(history, "--model register")).isZero();
+    }
+
+    /** Both clients continue at time 2. One client's read misses the append of the given writer. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, 0, strict-serializable, 0",
+        "0, 1, strict-serializable, 0",
+        "0, 0, strong-session-serializable, 1",
+        "1, 1, strong-session-serializable, 1"
+    })
+    void equal_times_order_only_the_transactions_of_one_client(int writer, int reader, String level, int exitCode)
+            throws IOException {
+        String history = """
+                {:client 0 :op :txn :input [[:append 0 1]] :call 1 :return 2}
+                {:client 1 :op :txn :input [[:append 1 1]] :call 1 :return 2}
+                {:client 0 :op :txn :output [[:r %s []]] :call 2 :return 3}
+                {:client 1 :op :txn :output [[:r %s []]] :call 2 :return 3}
+                """.formatted(reader == 0 ? writer : 9, reader == 1 ? writer : 9);
+        assertThat(check(history, "--model list-append --level " + level)).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rw-register", "multi-register"})
+    void record_of_a_transaction_may_have_its_results_in_its_value(String model) throws IOException {
+        String history = """
+                {:f :txn :value [[:w 0 1]] :call 1 :return 2}
+                {:f :txn :value [[:w 0 2]] :call 3 :return 4}
+                {:f :txn :value [[:r 0 %s]] :call 5 :return 6}
+                """;
+        assertThat(check(history.formatted(2), "--model " + model)).isZero();
+        assertThat(check(history.formatted(1), "--model " + model)).isEqualTo(1);
+    }
+
+    @Test
     void java_has_the_same_results() {
         History lost = JepsenReader.parse("in", history("write", "1", "1", "read", "nil", "nil"), false);
         assertThatThrownBy(() -> LinearizabilityChecker.check(Models.named("register", null), lost, LIMITS))
