@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fast reader for Jepsen's and Elle's histories in EDN or JSON, which parses directly into numbers. It handles only
+ * A fast reader for Jepsen's and Elle's histories in EDN, which parses directly into numbers. It handles only
  * the common form. {@link TransactionReader} falls back to the general reader for anything else, including errors.
  */
 final class FastReader {
@@ -36,7 +36,6 @@ final class FastReader {
 
     private TextBuffer in;
     private final TransactionRecorder recorder;
-    private final boolean json;
 
     /** Caches non-numeric names and values by their text. */
     private final Map<String, @Nullable Object> values = new HashMap<>();
@@ -54,26 +53,13 @@ final class FastReader {
     private long lastIndex = -1;
     private long latest;
 
-    private FastReader(TextBuffer in, TransactionRecorder recorder, boolean json) {
+    private FastReader(TextBuffer in, TransactionRecorder recorder) {
         this.in = in;
         this.recorder = recorder;
-        this.json = json;
     }
 
     static TransactionHistory read(InputStream text, ObjectKind kind) throws IOException, UnusualException {
-        TextBuffer in = new TextBuffer(text);
-        boolean json = looksLikeJson(in);
-        return new FastReader(in, new TransactionRecorder(kind), json).events();
-    }
-
-    /** Detects JSON, in which the first brace is followed by a string. */
-    private static boolean looksLikeJson(TextBuffer in) throws IOException {
-        int offset = 0;
-        int c = in.ahead(offset);
-        while (c == '[' || c == '{' || (c >= 0 && c <= ' ')) {
-            c = in.ahead(++offset);
-        }
-        return c == '"';
+        return new FastReader(new TextBuffer(text), new TransactionRecorder(kind)).events();
     }
 
     private TransactionHistory events() throws IOException, UnusualException {
@@ -119,7 +105,7 @@ final class FastReader {
             int first = next();
             if (name == PROCESS) {
                 Object named = first >= '0' && first <= '9' ? (Long) (long) number() : value();
-                skipped = NEMESIS.equals(named) || "nemesis".equals(named);
+                skipped = NEMESIS.equals(named);
                 if (named instanceof Long number) {
                     process = process(number);
                 } else if (!skipped) {
@@ -132,7 +118,7 @@ final class FastReader {
             } else if (name == TIME && first >= '0' && first <= '9') {
                 time();
             } else if (other != null) {
-                other(other.substring(1).replace("\"", ""));
+                other(other.substring(1));
             } else if (name != VALUE) {
                 skipValue();
             } else if (process != NOT_OPEN && type != 0 && type != INVOKE) {
@@ -168,7 +154,7 @@ final class FastReader {
             throw new UnusualException();
         }
         String value = new String(text(), StandardCharsets.UTF_8);
-        if (!value.equals("nil") && !value.equals("null")) {
+        if (!value.equals("nil")) {
             unusedInEvent.add(name);
         }
     }
@@ -328,11 +314,11 @@ final class FastReader {
         }
     }
 
-    /** Returns the next byte that is not whitespace. Commas count as whitespace, and so do colons in JSON. */
+    /** Returns the next byte that is not whitespace. Commas count as whitespace. */
     private int next() throws IOException {
         while (true) {
             int c = in.peek();
-            if (c < 0 || (c > ' ' && c != ',' && (c != ':' || !json))) {
+            if (c < 0 || (c > ' ' && c != ',')) {
                 return c;
             }
             in.skip();
@@ -356,27 +342,23 @@ final class FastReader {
 
     /** Returns whether a byte terminates an atom. */
     private boolean ends(int c) {
-        return c <= ' ' || ",[](){}".indexOf(c) >= 0 || (json && c == ':');
+        return c <= ' ' || ",[](){}".indexOf(c) >= 0;
     }
 
-    /** Parses a keyword or string and packs its letters into a long. Returns 0 if it is too long. */
+    /** Parses a keyword and packs its letters into a long. Returns 0 if it is too long. */
     private long name() throws IOException, UnusualException {
-        int first = in.peek();
-        if (first != ':' && first != '"') {
+        if (in.peek() != ':') {
             throw new UnusualException();
         }
         in.skip();
         long letters = 0;
         int count = 0;
-        for (int c = in.peek(); first == ':' ? !ends(c) : c != '"'; c = in.peek()) {
-            if (c < 0 || c == '\\') {
+        for (int c = in.peek(); !ends(c); c = in.peek()) {
+            if (c == '\\') {
                 throw new UnusualException();
             }
             letters = letters << Byte.SIZE | c;
             count++;
-            in.skip();
-        }
-        if (first == '"') {
             in.skip();
         }
         return count <= Long.BYTES ? letters : 0;
@@ -410,9 +392,8 @@ final class FastReader {
     private @Nullable Object value() throws IOException, UnusualException {
         String text = new String(text(), StandardCharsets.UTF_8);
         if (!values.containsKey(text)) {
-            // A JSON value is valid EDN, except for the colons in objects.
             // Only the general reader can distinguish a replacement character from malformed bytes.
-            if ((json && text.indexOf('{') >= 0) || text.indexOf('\ufffd') >= 0) {
+            if (text.indexOf('\ufffd') >= 0) {
                 throw new UnusualException();
             }
             try {

@@ -34,16 +34,6 @@ final class TextBuffer {
         return at < limit || fill() ? buffer[at] & 0xff : END;
     }
 
-    /** Returns the byte {@code offset} places after the next one, or {@link #END}. */
-    int ahead(int offset) throws IOException {
-        while (at + offset >= limit) {
-            if (!fill()) {
-                return END;
-            }
-        }
-        return buffer[at + offset] & 0xff;
-    }
-
     void skip() {
         at++;
     }
