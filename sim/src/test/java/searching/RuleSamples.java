@@ -36,11 +36,11 @@ class RuleSamples {
             switch (arguments[0]) {
                 case "polls" -> new Thread(Server::poll, "poller").start();
                 case "has a bug" ->
-                    new Thread(() -> System.getProperty("absent").length(), "loader").start();
+                    new Thread(() -> System.getProperty("absent").notify(), "loader").start();
                 case "has a buggy task" -> {
                     Future<?> unused = Executors.newScheduledThreadPool(1)
                             .scheduleAtFixedRate(
-                                    () -> System.getProperty("absent").length(), 0, 1, TimeUnit.SECONDS);
+                                    () -> System.getProperty("absent").notify(), 0, 1, TimeUnit.SECONDS);
                 }
                 case "loses its main thread" -> {
                     new Thread(() -> Uninterruptibles.sleepUninterruptibly(ofSeconds(1_000))).start();
@@ -143,7 +143,7 @@ class RuleSamples {
     void attempt_has_a_bug(Sim sim) {
         sim.client("app", client -> {
             client.attempt(() -> {});
-            client.attempt(() -> System.getProperty("absent").length());
+            client.attempt(() -> System.getProperty("absent").notify());
         });
         sim.run();
     }
