@@ -124,16 +124,20 @@ final class MembersApi {
      */
     static void checkAddresses(KvRequest.Body request) {
         if (request instanceof ChangeMembers members) {
-            members.contacts().contacts().values().forEach(contact -> Address.parse(contact.address()));
+            members.contacts().contacts().values().forEach(contact -> address(contact.address()));
         } else if (request instanceof ChangeMember one && one.change() instanceof Add add) {
-            Address.parse(add.contact().address());
+            address(add.contact().address());
         } else if (request instanceof ChangeMember one && one.change() instanceof Move move) {
-            Address.parse(move.address());
+            address(move.address());
         }
     }
 
     private static String address(Bytes body) {
-        Address address = Address.parse(body.toUtf8().strip());
+        return address(body.toUtf8().strip());
+    }
+
+    private static String address(String text) {
+        Address address = Address.parse(text);
         checkArgument(address.port() != 0, "other nodes cannot connect to %s; choose a port other than 0", address);
         return address.toString();
     }

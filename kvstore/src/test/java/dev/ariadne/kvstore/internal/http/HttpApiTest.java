@@ -202,6 +202,15 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
+    void binary_request_cannot_store_port_0() {
+        var contacts = AddressBook.of(NodeId.of(4), new Contact("a:0", 0));
+        var request = new KvRequest(new RequestId(1, 2), new ChangeMembers(Transition.AUTO, List.of(), contacts));
+        ApiResponse response = api.answer("POST", "/v1/rpc", KvCodec.encode(request), AccessLevel.ADMINISTER)
+                .join();
+        assertThat(text(response)).startsWith("400 ").contains("choose a port other than 0");
+    }
+
+    @Test
     void long_address_is_rejected_on_every_route_without_being_quoted() {
         String address = "a".repeat(100_000) + ":1";
         NodeId id = NodeId.of(4);
