@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The tests that {@link OneRuleTest} runs. An edit can change the IDs in {@code released/warnings.txt}, which version 0.7.0 wrote for them. */
 @EnabledIf(Launches.IS_LAUNCHED)
+@SuppressWarnings("ReturnValueIgnored") // the calls on null only have to throw
 class RuleSamples {
     /** Accepts connections, and has the behaviour that its argument names. */
     public static final class Server {
@@ -36,11 +37,11 @@ class RuleSamples {
             switch (arguments[0]) {
                 case "polls" -> new Thread(Server::poll, "poller").start();
                 case "has a bug" ->
-                    new Thread(() -> System.getProperty("absent").notify(), "loader").start();
+                    new Thread(() -> System.getProperty("absent").length(), "loader").start();
                 case "has a buggy task" -> {
                     Future<?> unused = Executors.newScheduledThreadPool(1)
                             .scheduleAtFixedRate(
-                                    () -> System.getProperty("absent").notify(), 0, 1, TimeUnit.SECONDS);
+                                    () -> System.getProperty("absent").length(), 0, 1, TimeUnit.SECONDS);
                 }
                 case "loses its main thread" -> {
                     new Thread(() -> Uninterruptibles.sleepUninterruptibly(ofSeconds(1_000))).start();
@@ -143,7 +144,7 @@ class RuleSamples {
     void attempt_has_a_bug(Sim sim) {
         sim.client("app", client -> {
             client.attempt(() -> {});
-            client.attempt(() -> System.getProperty("absent").notify());
+            client.attempt(() -> System.getProperty("absent").length());
         });
         sim.run();
     }
