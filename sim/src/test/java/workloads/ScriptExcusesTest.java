@@ -127,6 +127,7 @@ class ScriptExcusesTest {
     }
 
     static void restartBeforeEventualRead(Sim sim) {
+        sim.accept(GenericCheck.RECOVERY, "The reference run has the restart too, so its read never succeeds either.");
         runWithRestart(sim, "PUT", put().get("/keys/{id}").eventually());
     }
 
