@@ -78,6 +78,14 @@ public final class CollectionCalls {
             all.add(onMap(name + " updates", Outcome.HARMLESS, type, CollectionCalls::update));
             all.add(onMap(name + " insertion", Outcome.HARMFUL, type, map -> map.put(ABSENT, 1)));
         }
+        all.add(onMap("merge", Outcome.HARMFUL, HashMap::new, map -> map.merge(PRESENT, 1, Integer::sum)));
+        all.add(onMap("compute", Outcome.HARMFUL, TreeMap::new, map -> map.compute(PRESENT, (day, old) -> old + 1)));
+        all.add(onMap("computeIfPresent", Outcome.HARMFUL, HashMap::new, map -> map.computeIfPresent(PRESENT, (day, old) -> old + 1)));
+        all.add(onMap("put after get", Outcome.HARMFUL, HashMap::new, map -> map.put(PRESENT, map.get(PRESENT) + 1)));
+        all.add(new Case<Map<String, Integer>>("updates of different keys", Outcome.HARMLESS, () -> new HashMap<>(Map.of("a", 0, "b", 0)),
+                map -> map.merge("a", 1, Integer::sum), map -> map.put("b", map.get("b") + 1)));
+        all.add(new Case<Map<List<String>, Integer>>("updates of equal keys", Outcome.HARMFUL, () -> new HashMap<>(Map.of(List.of("a"), 0)),
+                map -> map.merge(List.of("a"), 1, Integer::sum), map -> map.merge(List.of("a"), 1, Integer::sum)));
         all.add(onMap("removal", Outcome.HARMFUL, HashMap::new, map -> map.remove(PRESENT)));
         all.add(onMap("restored size", Outcome.HARMFUL, HashMap::new, map -> {
             map.put(ABSENT, 1);
@@ -146,14 +154,15 @@ public final class CollectionCalls {
         return all;
     }
 
-    /** The other thread reads and updates an existing key. */
+    /** The other thread replaces and reads the value of an existing key. */
     private static Case<?> onMap(
             String name,
             Outcome outcome,
             Supplier<Map<DayOfWeek, Integer>> type,
             Consumer<Map<DayOfWeek, Integer>> calls) {
         return new Case<>(
-                name, outcome, () -> filled(type.get()), calls, map -> map.replace(PRESENT, map.get(PRESENT)));
+                name, outcome, () -> filled(type.get()), calls, map -> {
+ map.replace(PRESENT, 5); assertThat(map.get(PRESENT)).isNotNull();});
     }
 
     private static Map<DayOfWeek, Integer> filled(Map<DayOfWeek, Integer> map) {
@@ -165,7 +174,7 @@ public final class CollectionCalls {
         map.put(PRESENT, 1);
         map.putIfAbsent(PRESENT, 2);
         map.computeIfAbsent(PRESENT, day -> 3);
-        map.merge(PRESENT, 4, Integer::sum);
+        
         map.remove(ABSENT);
     }
 

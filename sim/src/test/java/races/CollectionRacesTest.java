@@ -42,7 +42,7 @@ class CollectionRacesTest {
 
     @ParameterizedTest
     @FieldSource("races.CollectionCalls#CASES")
-    void race_is_harmful_only_if_a_call_changes_the_structure(Case<?> calls) {
+    void race_is_harmful_only_if_it_changes_the_structure_or_loses_an_update(Case<?> calls) {
         int seed = 2 * CASES.indexOf(calls);
         Map<String, String> detector = Map.of(Knob.RACE_DETECTOR.label, "true");
         Sim checked = run(seed, detector);

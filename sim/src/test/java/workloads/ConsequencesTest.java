@@ -78,7 +78,7 @@ class ConsequencesTest {
 
     /** The accepted file only selects the observation at which a run stops. */
     @Test
-    void run_has_the_same_events_up_to_its_stop_whatever_it_continues_past() {
+    void ignored_observations_do_not_change_the_events_before_the_stop() {
         for (String method : List.of("keepsNull", "endsLate", "failsAssertions")) {
             List<String> whole = events(method, Integer.MAX_VALUE);
             for (int passed = 0; passed < 2; passed++) {

@@ -19,7 +19,7 @@ public final class Remarks {
         notes.putIfAbsent(keyOf(text), text);
     }
 
-    /** Records that the run differs from what the test expects. That is a gap if the run passes, and a note if it fails. */
+    /** Records a limit of this run. A passing run lists it under "Not checked", and the report of a failing run has it as a note. */
     public void limit(String text) {
         note(text);
         add(new Gap(Gap.Kind.LIMIT, keyOf(text), text));

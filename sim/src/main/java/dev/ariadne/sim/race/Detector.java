@@ -125,11 +125,11 @@ final class Detector {
         return site;
     }
 
-    /** Reports the first race between two sites, and a later one only if it adds a structural change or the stack of the earlier access. */
-    void report(Shadow.Access earlier, ThreadClock thread, SiteState site, boolean isStructural) {
+    /** Reports the first race between two sites, and a later one only if it adds a possible corruption or the stack of the earlier access. */
+    void report(Shadow.Access earlier, ThreadClock thread, SiteState site, boolean mayCorrupt) {
         SiteState other = earlier.site();
         boolean isExact = earlier.stack() != null;
-        int rank = (isStructural ? 2 : 0) + (isExact ? 1 : 0);
+        int rank = (mayCorrupt ? 2 : 0) + (isExact ? 1 : 0);
         if (rank > site.reported.getOrDefault(other, -1)) {
             site.reported.put(other, rank);
             other.wantedStacks = isExact ? other.wantedStacks : STACKS_AFTER_RACE;
@@ -139,7 +139,7 @@ final class Detector {
                     Race.Side.of(other, earlier.thread(), stack),
                     Race.Side.of(site, thread, new Throwable()),
                     isExact,
-                    isStructural));
+                    mayCorrupt));
         }
     }
 }

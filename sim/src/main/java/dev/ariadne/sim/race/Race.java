@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  *
  * @param unsafeType the name of a class of the JDK that is not thread-safe, or an empty string for a field or an array element
  * @param hasExactStacks false if the callers of the earlier access come from another execution of its line
- * @param isStructural false if the accesses have at most replaced values in a collection
+ * @param mayCorrupt false if the accesses keep the structure of a collection, and cannot lose an update
  */
-public record Race(String unsafeType, Side earlier, Side later, boolean hasExactStacks, boolean isStructural) {
+public record Race(String unsafeType, Side earlier, Side later, boolean hasExactStacks, boolean mayCorrupt) {
     private static final int FRAMES_MAX = 12;
 
     /** One of the two accesses. */
@@ -86,7 +86,7 @@ public record Race(String unsafeType, Side earlier, Side later, boolean hasExact
     /** Returns whether the race can corrupt an object of the JDK, or see it in the middle of a change. */
     public boolean breaksJdkObject() {
         return !unsafeType.isEmpty()
-                && isStructural
+                && mayCorrupt
                 && sides().noneMatch(side -> side.site.calledName().matches("size|isEmpty|length|capacity"));
     }
 

@@ -25,6 +25,9 @@ final class SiteState {
     String unsafeType = "";
     boolean writes;
 
+    /** Whether this call has replaced a value in a map with one that may depend on the old value. */
+    boolean updatesEntry;
+
     SiteState(CheckedSite code) {
         this.code = code;
         writes = code.kind() == CheckedSite.Kind.WRITE || code.kind() == CheckedSite.Kind.WRITE_ELEMENT;

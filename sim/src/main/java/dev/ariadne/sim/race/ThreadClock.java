@@ -30,12 +30,19 @@ public final class ThreadClock implements RaceHooks.Listener {
     private boolean hasUnreleasedAccess;
 
     /** The latest call of each site that may still change the structure of its collection. */
-    private final Map<Integer, OpenCall> openCalls = new HashMap<>();
+    private final Map<Integer, Call> openCalls = new HashMap<>();
+
+    /** The call that this thread has just begun, if it was checked. */
+    private @Nullable Call latest;
+
+    /** The entry of a map whose value this thread has read most recently. */
+    private Shadow.@Nullable Variable lookedUp;
 
     private int initializers;
     private boolean readsOptimistically;
 
-    private record OpenCall(Shadow collection, Shadow.Variable variable, Shadow.Access start, OptionalLong structure) {}
+    /** @param structure is empty unless the call may change the structure of a collection */
+ private record Call(Shadow collection, Shadow.Variable variable, Shadow.Access start, OptionalLong structure) {}
 
     ThreadClock(Detector detector, Object process, String name, boolean runsTestCode) {
         this.detector = detector;
@@ -55,7 +62,8 @@ public final class ThreadClock implements RaceHooks.Listener {
             case ACQUIRE -> acquire(target, key);
             case RELEASE -> release(target, key);
             case ACCESS -> access(target == null ? process : target, key, site);
-            case RETURN -> endCall(openCalls.remove(site));
+            case ENTRY -> accessEntry(target);
+ case RETURN -> endCall(openCalls.remove(site));
             case SEND -> detector.send(key, publish());
             case RECEIVE -> clock = clock.join(detector.sentOn(key));
             case BEGIN_INITIALIZER -> initializers++;
@@ -81,6 +89,7 @@ public final class ThreadClock implements RaceHooks.Listener {
             seenInRaces = VectorClock.ZERO;
             slot = NO_SLOT;
             openCalls.clear();
+ latest = null;
             hasUnreleasedAccess = false;
         }
     }
@@ -131,7 +140,8 @@ public final class ThreadClock implements RaceHooks.Listener {
 
     private void access(Object target, int key, int siteIndex) {
         openCalls.remove(siteIndex); // the previous call may have thrown an exception
-        SiteState site = detector.site(siteIndex);
+        latest = null;
+SiteState site = detector.site(siteIndex);
         boolean isCall = site.code.kind() == CheckedSite.Kind.CALL;
         if (isCall && target instanceof StampedLock) { // the program discards an optimistic read that has raced
             readsOptimistically = site.code.called().startsWith("tryOptimisticRead");
@@ -149,13 +159,34 @@ public final class ThreadClock implements RaceHooks.Listener {
         OptionalLong structure = isCall && site.writes ? UnsafeTypes.structureOf(target) : OptionalLong.empty();
         boolean writes = (site.writes && structure.isEmpty()) || (isCall && UnsafeTypes.reorders(target, site.code));
         Shadow.Access access = check(shadow, variable, site, writes, site.stackIfWanted());
+        latest = isCall ? new Call(shadow, variable, access, structure) : null;
         if (structure.isPresent()) {
-            openCalls.put(siteIndex, new OpenCall(shadow, variable, access, structure));
+            openCalls.put(siteIndex, latest);
         }
     }
 
+    /** Two racing writes of one entry lose an update if either of them depends on the old value, as {@code merge} or a {@code put} after a {@code get} does. */
+    private void accessEntry(@Nullable Object key) {
+        Call call = latest;
+        if (call == null) {
+            return;
+        }
+        SiteState site = call.start.site();
+        Shadow.Variable entry = detector.shadows.variableOf(call.collection, UnsafeTypes.numberOfEntry(key));
+        if (!site.writes) {
+            lookedUp = entry;
+            return;
+        }
+        site.updatesEntry |= entry == lookedUp || UnsafeTypes.usesOldValue(site.code);
+        Shadow.Access write = entry.write;
+        if (write != null && (site.updatesEntry || write.site().updatesEntry) && racesWith(write, call.collection)) {
+            detector.report(write, this, site, /* mayCorrupt= */ true);
+        }
+        entry.write = call.start;
+    }
+
     /** A call such as {@code put} begins as a read of its collection, and becomes a write if the structure has changed when it returns. */
-    private void endCall(@Nullable OpenCall call) {
+    private void endCall(@Nullable Call call) {
         Object collection = call == null ? null : call.collection.get();
         if (call != null
                 && collection != null
@@ -171,7 +202,7 @@ public final class ThreadClock implements RaceHooks.Listener {
         hasUnreleasedAccess = true;
         Shadow.Access write = variable.write;
         if (write != null && racesWith(write, shadow)) {
-            detector.report(write, this, site, /* isStructural= */ true);
+            detector.report(write, this, site, /* mayCorrupt= */ true);
             if (site.code.kind() == CheckedSite.Kind.READ_REFERENCE
                     || (shadow.get() instanceof Object[] && !site.writes)) {
                 seenInRaces = seenInRaces.advancedTo(write.thread().slot, write.time());
@@ -180,7 +211,7 @@ public final class ThreadClock implements RaceHooks.Listener {
         for (int i = variable.reads.size() - 1; i >= 0; i--) {
             Shadow.Access read = variable.reads.get(i);
             if ((writes || site.writes || read.site().writes) && racesWith(read, shadow)) {
-                detector.report(read, this, site, /* isStructural= */ writes);
+                detector.report(read, this, site, /* mayCorrupt= */ writes);
             }
             // A call of size must not replace a call of get, whose race is more serious.
             if (writes || (isAfter(read) && (!isCall || read.site() == site))) {

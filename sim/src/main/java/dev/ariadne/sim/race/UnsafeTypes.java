@@ -1,4 +1,5 @@
 package dev.ariadne.sim.race;
+import java.util.UUID;
 
 import dev.ariadne.sim.agent.CheckedSite;
 import dev.ariadne.sim.hook.Privileged;
@@ -46,6 +47,8 @@ final class UnsafeTypes {
     private static final List<Class<?>> WITH_MOD_COUNT =
             List.of(AbstractList.class, TreeMap.class, IdentityHashMap.class, WeakHashMap.class);
 
+    private static final List<Class<?>> VALUES = List.of(String.class, Integer.class, Long.class, Short.class, Byte.class, Character.class, Boolean.class, UUID.class);
+
     private static final Pattern ANONYMOUS = Pattern.compile(".*\\$\\d+");
 
     private static final ClassValue<Optional<UnsafeType>> TYPES = new ClassValue<>() {
@@ -89,6 +92,18 @@ final class UnsafeTypes {
     /** Returns whether a call is a lookup that moves an entry of an LRU cache. */
     static boolean reorders(Object receiver, CheckedSite call) {
         return isLruCache(receiver) && call.called().startsWith("get");
+    }
+
+    static boolean usesOldValue(CheckedSite call) {
+        return call.called().startsWith("merge") || call.called().startsWith("compute");
+    }
+
+    /** Returns a number that is the same for equal keys, and not negative. Comparing other keys could run code of the program, so they all get 0. */
+    static int numberOfEntry(@Nullable Object key) {
+        if (key instanceof Enum<?> constant) {
+            return constant.ordinal();
+        }
+        return key != null && VALUES.contains(key.getClass()) ? key.hashCode() & Integer.MAX_VALUE : 0;
     }
 
     private static boolean isLruCache(@Nullable Object object) {

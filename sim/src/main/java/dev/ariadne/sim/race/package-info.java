@@ -7,7 +7,8 @@
  * synchronization in libraries compares or copies one reference.
  *
  * <p><b>Collections.</b> Threads may replace the values of existing keys without a lock. A call such as {@code put} is therefore a write only if the
- * collection's structure has changed when the call returns. Otherwise the call still races with other calls, but cannot break the collection.
+ * collection's structure has changed when the call returns. Otherwise the call is harmful only if it races with a write of the same entry, and one of
+ * the two writes depends on the old value.
  *
  * <p><b>Instrumentation.</b> All classes always call {@link dev.ariadne.sim.hook.RaceHooks}, so a sampled run loads no class again. The user's code
  * reports accesses. All programs and the JDK's concurrent packages report volatile fields and atomic operations, so executors, locks and futures need

@@ -19,6 +19,8 @@ public final class RaceHooks {
         ACCESS,
         /** A call that was reported as an access has returned normally. */
         RETURN,
+        /** The call that was just reported as an access concerns an entry of a map. The target is the entry's key. */
+        ENTRY,
         /** The key of these two events identifies a direction of a connection, or is {@link RaceHooks#ANY}. */
         SEND,
         RECEIVE,
@@ -76,6 +78,10 @@ public final class RaceHooks {
         if (detectors != 0) {
             report(Event.ACCESS, target, index, site);
         }
+    }
+
+    public static void entry(@Nullable Object key) {
+        report(Event.ENTRY, key);
     }
 
     public static void returned(int site) {

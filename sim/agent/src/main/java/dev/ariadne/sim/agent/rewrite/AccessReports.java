@@ -22,6 +22,9 @@ final class AccessReports extends SynchronizationReports {
             "java/(util(/regex|/zip|/random)?|text|security|nio(/charset)?)/(?!Iterator|Optional|UUID)\\w+"
                     + "|javax/(crypto|xml)/.*|org/xml/sax/XMLReader|java/lang/(StringBuilder|Appendable|Iterable)|java/util/concurrent/locks/StampedLock");
 
+    /** Matches the names and descriptors of the methods that read or replace the value of a map's entry. */
+    private static final Pattern ON_ENTRY = Pattern.compile("(get|getOrDefault|put|replace|merge|compute|computeIfPresent)\\(Ljava/lang/Object;.*");
+
     private static final String ARRAY = "[";
     private static final Map<String, Integer> FIELD_NUMBERS = new HashMap<>();
 
@@ -149,6 +152,10 @@ final class AccessReports extends SynchronizationReports {
             mv.visitInsn(Opcodes.DUP);
             mv.visitInsn(Opcodes.ICONST_M1);
             site = access(Kind.CALL, fieldsOnLine.getOrDefault("L" + type + ";", ""), name + descriptor);
+            if (type.endsWith("Map") && ON_ENTRY.matcher(name + descriptor).matches()) {
+                mv.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, 0));
+                mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "entry", "(Ljava/lang/Object;)V", false);
+            }
             operands.restore(arguments);
         }
         super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
