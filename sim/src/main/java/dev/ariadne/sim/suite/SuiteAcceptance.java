@@ -1,4 +1,5 @@
 package dev.ariadne.sim.suite;
+import dev.ariadne.sim.engine.finding.Acceptance;
 
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.AcceptedFinding;
@@ -37,11 +38,11 @@ final class SuiteAcceptance {
 
     /** Returns whether the file accepted a finding when the build began. */
     boolean isListed(String owner, FindingId id) {
-        return entriesFor(owner, id).anyMatch(entry -> !entry.isImprecise());
+        return Acceptance.decide(entriesFor(owner, id), /* followsFault= */ true, /* acceptsAll= */ false);
     }
 
     boolean accepts(String owner, FindingId id) {
-        return acceptsAll || isListed(owner, id);
+        return Acceptance.decide(entriesFor(owner, id), /* followsFault= */ true, acceptsAll);
     }
 
     /** Separates the accepted findings of tests from their failures, and saves the new ones. */

@@ -143,8 +143,10 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
                             + " or power loss at that call. One seed takes thousands of runs. Only for the event-driven scenarios of the store.")
     private boolean crashes;
 
-    @Option(
-            names = "--inevitable",
+    @Option(names = "--accept", description = "Add the findings to ariadne-accepted.txt in the current directory. The findings in that file do not fail the command.")
+    private boolean accepts;
+
+    @Option( names = "--inevitable",
             arity = "0..1",
             fallbackValue = "160",
             paramLabel = "RUNS",
@@ -190,11 +192,17 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
         Stream.concat(summary.strategy().stream(), summary.sweepLines().stream())
                 .forEach(line -> out.println(Character.toLowerCase(line.charAt(0)) + line.substring(1)));
         batch.coveragePage().ifPresent(page -> out.println("coverage: " + page));
-        if (batch.failures().isEmpty() && !totals.missing(chosen).isEmpty()) {
-            batch.reject(String.join(", ", totals.missing(chosen)));
+        summary.findingLines().forEach(out::println);
+        if (!batch.failures().isEmpty()) {
+            printFailures(runner, batch, summary, out);
+            return 1;
         }
-        printFailures(runner, batch, summary, out);
-        return batch.failures().isEmpty() && totals.missing(chosen).isEmpty() ? 0 : 1;
+        summary.objection().ifPresent(out::println);
+        String gap = summary.objection().orElse(String.join(", ", totals.missing(chosen)));
+        if (!gap.isEmpty()) {
+            batch.reject(gap);
+        }
+        return gap.isEmpty() ? 0 : 1;
     }
 
     /** Lists each kind of failure, and explains the most frequent ones. */

@@ -129,6 +129,19 @@ class ExplainedBugsTest {
     }
 
     @Test
+    void batch_accepts_its_findings_but_fails_if_they_end_every_seed() throws Exception {
+        Path file = Path.of("ariadne-accepted.txt");
+        try (PlantedProgram planted = new PlantedProgram("reply-before-sync")) {
+            assertThat(planted.run("fuzz", "swarm", "--seeds", "1", "--accept")).contains("Added 1 finding");
+            assertThat(planted.run("fuzz", "swarm", "--seeds", "1"))
+                    .contains("Findings: accepted", "Every seed ended at an accepted finding")
+                    .doesNotContain("FAILED");
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    @Test
     void passing_batch_is_quiet_by_default() {
         assertThat(fuzz("calm", "--seeds", "2")).hasSize(1).first().asString().endsWith("nothing found");
         assertThat(fuzz("calm", "--seeds", "2", "--stats")).anyMatch(line -> line.contains("per seed"));

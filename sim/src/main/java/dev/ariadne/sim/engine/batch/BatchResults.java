@@ -263,12 +263,22 @@ public final class BatchResults {
                 .anyMatch(finding -> findings.acceptance.has(finding.first, Qualifier.FAILS_EVERY_OPERATION));
     }
 
+    /** Returns the list of findings, preceded by the changes of the accepted file. */
+    public List<String> findingLines() {
+        return Stream.concat(remarks.stream(), FindingLines.of(findings).lines().stream()).toList();
+    }
+
+    /** Returns why the accepted findings do not let the batch pass. */
+    public Optional<String> objection() {
+        return findings.objection(completeRuns > 0);
+    }
+
     /** Returns why a batch without failures does not pass, or null if it passes. */
     @Nullable
     String gap(boolean mustReachAll) {
         BatchReport report = tally.report();
         String inSeeds = " in " + count(statistics.runs());
-        Optional<String> objection = findings.objection(completeRuns > 0);
+        Optional<String> objection = objection();
         if (objection.isPresent()) {
             return objection.get();
         } else if (!unrepeated.isEmpty()) {

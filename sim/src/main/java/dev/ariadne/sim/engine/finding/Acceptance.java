@@ -38,7 +38,7 @@ public final class Acceptance {
 
     /** Each factory also makes the runs of the runner continue past the accepted findings.  */
     public static Acceptance ofSearch(Runner runner, Options options) {
-        return new Acceptance(runner, options, runner.isUsersTest() && options.isOn(SimOption.ACCEPT, false), null);
+        return new Acceptance(runner, options, options.isOn(SimOption.ACCEPT, false), null);
     }
 
     /** The finding that a plan has shown must not occur again, even if it is still in the file. */
@@ -53,9 +53,7 @@ public final class Acceptance {
         top = options.get(SimOption.TOP).map(Path::of).orElse(runner.folder.base());
         test = asWord(runner.folder.test());
         scope = runner.folder.scope().isEmpty() ? "." : asWord(runner.folder.scope());
-        if (runner.isUsersTest()) {
-            entries.addAll(new AcceptedFile(top).findings());
-        }
+        entries.addAll(new AcceptedFile(top).findings());
         entries.removeIf(entry -> !entry.isOfTest(test, scope));
         if (replayed != null) {
             entries.removeIf(entry -> entry.names(replayed));
@@ -128,8 +126,7 @@ public final class Acceptance {
     }
 
     private boolean isListed(Occurrence occurrence, boolean followsFault) {
-        return entriesFor(occurrence)
-                .anyMatch(entry -> !entry.isImprecise() && (followsFault || !entry.has(Qualifier.AFTER_FAULTS)));
+        return decide(entriesFor(occurrence), followsFault, /* acceptsAll= */ false);
     }
 
     /** Returns why the entry that names an occurrence does not accept it, or an empty string. */
@@ -143,8 +140,18 @@ public final class Acceptance {
                 : "accepted only after faults, but now occurs without any";
     }
 
+    /**
+     * Returns whether a finding is accepted. Any other finding fails the build, in every kind of run.
+     *
+     * @param entries the entries of the file that name the finding
+     * @param acceptsAll whether {@code -Dsim.accept} is set
+     */
+    public static boolean decide(Stream<AcceptedFinding> entries, boolean followsFault, boolean acceptsAll) {
+        return acceptsAll || entries.anyMatch(entry -> !entry.isImprecise() && (followsFault || !entry.has(Qualifier.AFTER_FAULTS)));
+    }
+
     public boolean accepts(Occurrence occurrence) {
-        return (acceptsAll || isListed(occurrence, occurrence.followsFault())) && isPossible(occurrence);
+        return decide(entriesFor(occurrence), occurrence.followsFault(), acceptsAll) && isPossible(occurrence);
     }
 
     /** Returns whether a run has reached the end of the test, or a finding that may end every run. */
