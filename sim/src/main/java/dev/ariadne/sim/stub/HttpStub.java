@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.effects.Table;
-import dev.ariadne.sim.engine.cause.CommitLog;
+import dev.ariadne.sim.observe.CommitLog;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;

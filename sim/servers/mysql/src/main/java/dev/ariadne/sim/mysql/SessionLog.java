@@ -1,6 +1,6 @@
 package dev.ariadne.sim.mysql;
 
-import dev.ariadne.sim.engine.cause.CommitLog;
+import dev.ariadne.sim.observe.CommitLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

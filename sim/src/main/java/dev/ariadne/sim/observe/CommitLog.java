@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.cause;
+package dev.ariadne.sim.observe;
 
 import java.util.List;
 
