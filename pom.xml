@@ -38,6 +38,9 @@
     <module>kvstore</module>
     <module>kvstore/cli</module>
     <module>sim/agent</module>
+    <module>sim/computer</module>
+    <module>sim/testkit</module>
+    <module>sim/engine</module>
     <module>sim</module>
     <module>checker</module>
     <module>sim/linux</module>
@@ -458,6 +461,7 @@
               <include>sim/tests/compatibility/**/src/**/*.java</include>
               <include>sim/tests/conformance/src/**/*.java</include>
               <include>sim/tests/jupiter/**/*.java</include>
+              <include>sim/tests/shared/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
@@ -581,7 +585,7 @@
                       <name>maven.test.failure.ignore</name>
                       <!-- The second alternative yields false in any other build. Without a match, the plugin would log the long value twice. -->
                       <value>true false ${project.artifactId} ${session.goals} ${session.projects}.</value>
-                      <regex>^(true) false ariadne-(?:raft|kvstore|kvstore-cli|sim-agent|sim|checker|sim-linux|scenarios) \[(?:clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*|^true (false) .*</regex>
+                      <regex>^(true) false ariadne-(?:raft|kvstore|kvstore-cli|sim-agent|sim-computer|sim-testkit|sim-engine|sim|checker|sim-linux|scenarios) \[(?:clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*|^true (false) .*</regex>
                       <replacement>$1$2</replacement>
                     </setting>
                   </regexPropertySettings>
@@ -727,6 +731,7 @@
       <id>release</id>
       <properties>
         <api.sources>${project.build.directory}/api-sources</api.sources>
+        <api.includes>src/main/java/</api.includes>
       </properties>
       <build>
         <plugins>
@@ -762,8 +767,8 @@
                     <!-- Maven Central requires a Javadoc jar even if all types are internal. The plugin writes one if this folder exists. -->
                     <mkdir dir="${project.build.directory}/reports/apidocs"/>
                     <copy todir="${api.sources}">
-                      <fileset dir="${project.basedir}" includes="src/main/java/**/*.java"/>
-                      <cutdirsmapper dirs="3"/>
+                      <fileset dir="${project.basedir}" includes="${api.includes}"/>
+                      <regexpmapper from="src/main/java/(.*)" to="\1" handledirsep="true"/>
                     </copy>
                     <!-- Javadoc uses the last comment before the annotations of a type or member. -->
                     <replaceregexp match="^(( *@\w.*\R)* *@Internal\b)" replace="/** @hidden */\1" flags="gm" encoding="UTF-8">

@@ -98,7 +98,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- Otherwise each JVM would generate classes for the simulator's string concatenations before its first result. -->
+                <!-- Otherwise each JVM would generate classes for the string concatenations before its first result. -->
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
             </configuration>
@@ -106,9 +106,98 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>tests/shared/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate</id>
+            <configuration>
+              <artifactSet>
+                <includes combine.children="append">
+                  <include>dev.ariadne:ariadne-sim-computer</include>
+                  <include>dev.ariadne:ariadne-sim-testkit</include>
+                  <include>dev.ariadne:ariadne-sim-engine</include>
+                </includes>
+              </artifactSet>
+              <filters combine.children="append">
+                <filter>
+                  <!-- Keeps the classes that only users refer to. -->
+                  <artifact>dev.ariadne:ariadne-sim-*</artifact>
+                  <includes>
+                    <include>dev/ariadne/**</include>
+                  </includes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The jar contains the inner modules, so users must not inherit them. This profile is active only in a clone. -->
+      <id>inner-modules</id>
+      <activation>
+        <file>
+          <exists>${basedir}/engine/pom.xml</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ariadne</groupId>
+          <artifactId>ariadne-sim-engine</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- The jars of sources and documentation include the inner modules too. -->
+      <id>release</id>
+      <properties>
+        <api.includes>src/main/java/ computer/src/main/java/ testkit/src/main/java/ engine/src/main/java/</api.includes>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>inner-sources</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>computer/src/main/java</source>
+                    <source>testkit/src/main/java</source>
+                    <source>engine/src/main/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -4,7 +4,8 @@
  */
 final class BuildIfStale {
     private static final List<String> MODULES = List.of(
-            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/linux", "checker", "scenarios");
+            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim/computer", "sim/testkit", "sim/engine", "sim", "sim/linux",
+            "checker", "scenarios");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path home = Path.of(arguments[0]).toAbsolutePath().normalize();

@@ -13,7 +13,7 @@ class ClassFileFinderTest {
         Agent.install();
         for (ClassLoader loader : List.of(ClassLoader.getSystemClassLoader(), ClassLoader.getPlatformClassLoader())) {
             for (String type : List.of(
-                    "programs/Churn",
+                    "programs/Idle",
                     "org/junit/jupiter/api/Test",
                     "java/sql/Date",
                     "com/sun/source/tree/Tree",

@@ -67,7 +67,7 @@ record PlantedBug(
     private static final String ENDING = ".patch";
     private static final Splitter COMMAS = Splitter.on(',').trimResults().omitEmptyStrings();
     private static final Pattern CHANGED = Pattern.compile("(?m)^\\+\\+\\+ (?:b/)?(\\S+)");
-    private static final Pattern SOURCE = Pattern.compile("([a-z]+)/src/main/java/.*\\.java");
+    private static final Pattern SOURCE = Pattern.compile("([a-z/]+)/src/main/java/.*\\.java");
 
     PlantedBug {
         rows = List.copyOf(rows);
