@@ -1,6 +1,6 @@
 package services;
 
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.run.RunResult;

@@ -11,7 +11,7 @@ import dev.ariadne.scenarios.oracle.HistoryCheck;
 import dev.ariadne.scenarios.oracle.Oracles;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.workload.Workload;
-import dev.ariadne.sim.check.Buggify;
+import dev.ariadne.sim.process.Buggify;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;

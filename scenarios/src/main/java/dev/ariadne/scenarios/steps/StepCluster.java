@@ -11,7 +11,7 @@ import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.ObservedCluster;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Oracles;
-import dev.ariadne.sim.check.Buggify;
+import dev.ariadne.sim.process.Buggify;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;

@@ -1,4 +1,9 @@
 package dev.ariadne.sim.machine;
+import dev.ariadne.sim.check.Resources;
+import dev.ariadne.sim.check.ProgramAssertions;
+import dev.ariadne.sim.check.ProcessAlarms;
+import dev.ariadne.sim.check.PeriodicTasks;
+import dev.ariadne.sim.check.DeadThreads;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.agent.bytecode.EnumState;

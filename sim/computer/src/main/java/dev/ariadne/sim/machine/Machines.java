@@ -1,4 +1,6 @@
 package dev.ariadne.sim.machine;
+import dev.ariadne.sim.check.SwallowedAssertions;
+import dev.ariadne.sim.check.Resources;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;

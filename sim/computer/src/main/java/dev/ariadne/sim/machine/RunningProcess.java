@@ -1,4 +1,6 @@
 package dev.ariadne.sim.machine;
+import dev.ariadne.sim.check.ProgrammingErrors;
+import dev.ariadne.sim.check.ProcessAlarms;
 
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.hook.Guest;

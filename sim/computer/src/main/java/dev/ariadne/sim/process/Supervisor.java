@@ -2,7 +2,6 @@ package dev.ariadne.sim.process;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.disk.SimDisk;

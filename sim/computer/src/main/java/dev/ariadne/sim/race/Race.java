@@ -1,7 +1,7 @@
 package dev.ariadne.sim.race;
 
 import dev.ariadne.sim.agent.CheckedSite;
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.schedule;
 
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.race.ThreadClock;
 import dev.ariadne.sim.world.Variation;
 import dev.ariadne.sim.world.World;

@@ -2,7 +2,6 @@ package dev.ariadne.sim.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.network.SimNetwork;

@@ -9,7 +9,7 @@ import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.machine.RecordedCounts;
-import dev.ariadne.sim.machine.Resources;
+import dev.ariadne.sim.check.Resources;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.cause.Conclusion;
 import dev.ariadne.sim.engine.cause.Investigation;

@@ -6,7 +6,7 @@ import dev.ariadne.sim.engine.finding.RunId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.engine.report;
 
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.Divergence;

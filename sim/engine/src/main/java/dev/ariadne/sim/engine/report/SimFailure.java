@@ -1,6 +1,6 @@
 package dev.ariadne.sim.engine.report;
 
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Secrets;

@@ -4,7 +4,7 @@ import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.FailureType;
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.machine.DeadlockError;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.engine.run;
 
 import dev.ariadne.sim.check.FailureType;
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.engine.search.Survey;
 import dev.ariadne.sim.harness.Fingerprint;

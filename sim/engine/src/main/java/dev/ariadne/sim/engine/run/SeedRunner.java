@@ -11,7 +11,7 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Trace;

@@ -4,7 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.check.Frames;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.DataStore;

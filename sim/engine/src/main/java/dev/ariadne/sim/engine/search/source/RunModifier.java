@@ -9,7 +9,7 @@ import dev.ariadne.sim.engine.search.source.VariedRuns.Share;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.race.RaceCheck;
+import dev.ariadne.sim.check.RaceCheck;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;

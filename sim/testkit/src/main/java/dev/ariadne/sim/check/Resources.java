@@ -1,10 +1,10 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
+import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.machine.MachineProcess;
+import dev.ariadne.sim.machine.Machine;
 
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.agent.SourceLine;
-import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.memory.CollectionFields;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.socket.Repetitions;

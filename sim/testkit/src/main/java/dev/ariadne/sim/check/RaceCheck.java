@@ -1,9 +1,8 @@
-package dev.ariadne.sim.race;
+package dev.ariadne.sim.check;
+import dev.ariadne.sim.race.ThreadClock;
+import dev.ariadne.sim.race.Race;
+import dev.ariadne.sim.race.Detector;
 
-import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.check.GenericCheck;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;

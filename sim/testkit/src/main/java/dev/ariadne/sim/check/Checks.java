@@ -1,4 +1,5 @@
 package dev.ariadne.sim.check;
+import dev.ariadne.sim.process.NameCounts;
 
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,12 +1,11 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
+import dev.ariadne.sim.machine.TestProcess;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Failures;
+import dev.ariadne.sim.machine.Body;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.agent.SourceLine;
-import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.check.FailureType;
-import dev.ariadne.sim.check.Gap;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
 
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;

@@ -1,6 +1,5 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
 
-import dev.ariadne.sim.check.ErrorTypes;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.ArrayList;

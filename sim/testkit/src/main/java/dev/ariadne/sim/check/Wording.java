@@ -1,4 +1,5 @@
 package dev.ariadne.sim.check;
+import dev.ariadne.sim.world.Frames;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;

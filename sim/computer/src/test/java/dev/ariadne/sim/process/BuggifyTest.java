@@ -1,4 +1,4 @@
-package dev.ariadne.sim.check;
+package dev.ariadne.sim.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.check;
+package dev.ariadne.sim.process;
 
 import static com.google.common.base.Preconditions.checkArgument;
 

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
 
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.hook.TraceHooks;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;

@@ -1,4 +1,5 @@
 package dev.ariadne.sim.check;
+import dev.ariadne.sim.world.Frames;
 
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.check.Evidence.Kind;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.check;
+package dev.ariadne.sim.world;
 
 import dev.ariadne.sim.library.TestLibraries;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.check;
+package dev.ariadne.sim.process;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,5 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
 
-import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

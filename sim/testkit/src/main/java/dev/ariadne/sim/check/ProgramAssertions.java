@@ -1,6 +1,5 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.check;
 
-import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.hook.AntithesisHooks;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.SimThread;
