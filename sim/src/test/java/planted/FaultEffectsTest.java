@@ -2,7 +2,6 @@ package planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.cause.Conclusion;
 import dev.ariadne.sim.engine.cause.Investigation;
 import dev.ariadne.sim.engine.cause.Section;
@@ -15,6 +14,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Frames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,6 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.cause.Conclusion;
 import dev.ariadne.sim.engine.cause.Investigation;
@@ -13,6 +12,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;

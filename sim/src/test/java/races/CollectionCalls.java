@@ -80,12 +80,24 @@ public final class CollectionCalls {
         }
         all.add(onMap("merge", Outcome.HARMFUL, HashMap::new, map -> map.merge(PRESENT, 1, Integer::sum)));
         all.add(onMap("compute", Outcome.HARMFUL, TreeMap::new, map -> map.compute(PRESENT, (day, old) -> old + 1)));
-        all.add(onMap("computeIfPresent", Outcome.HARMFUL, HashMap::new, map -> map.computeIfPresent(PRESENT, (day, old) -> old + 1)));
+        all.add(onMap(
+                "computeIfPresent",
+                Outcome.HARMFUL,
+                HashMap::new,
+                map -> map.computeIfPresent(PRESENT, (day, old) -> old + 1)));
         all.add(onMap("put after get", Outcome.HARMFUL, HashMap::new, map -> map.put(PRESENT, map.get(PRESENT) + 1)));
-        all.add(new Case<Map<String, Integer>>("updates of different keys", Outcome.HARMLESS, () -> new HashMap<>(Map.of("a", 0, "b", 0)),
-                map -> map.merge("a", 1, Integer::sum), map -> map.put("b", map.get("b") + 1)));
-        all.add(new Case<Map<List<String>, Integer>>("updates of equal keys", Outcome.HARMFUL, () -> new HashMap<>(Map.of(List.of("a"), 0)),
-                map -> map.merge(List.of("a"), 1, Integer::sum), map -> map.merge(List.of("a"), 1, Integer::sum)));
+        all.add(new Case<Map<String, Integer>>(
+                "updates of different keys",
+                Outcome.HARMLESS,
+                () -> new HashMap<>(Map.of("a", 0, "b", 0)),
+                map -> map.merge("a", 1, Integer::sum),
+                map -> map.put("b", map.get("b") + 1)));
+        all.add(new Case<Map<List<String>, Integer>>(
+                "updates of equal keys",
+                Outcome.HARMFUL,
+                () -> new HashMap<>(Map.of(List.of("a"), 0)),
+                map -> map.merge(List.of("a"), 1, Integer::sum),
+                map -> map.merge(List.of("a"), 1, Integer::sum)));
         all.add(onMap("removal", Outcome.HARMFUL, HashMap::new, map -> map.remove(PRESENT)));
         all.add(onMap("restored size", Outcome.HARMFUL, HashMap::new, map -> {
             map.put(ABSENT, 1);
@@ -160,9 +172,10 @@ public final class CollectionCalls {
             Outcome outcome,
             Supplier<Map<DayOfWeek, Integer>> type,
             Consumer<Map<DayOfWeek, Integer>> calls) {
-        return new Case<>(
-                name, outcome, () -> filled(type.get()), calls, map -> {
- map.replace(PRESENT, 5); assertThat(map.get(PRESENT)).isNotNull();});
+        return new Case<>(name, outcome, () -> filled(type.get()), calls, map -> {
+            map.replace(PRESENT, 5);
+            assertThat(map.get(PRESENT)).isNotNull();
+        });
     }
 
     private static Map<DayOfWeek, Integer> filled(Map<DayOfWeek, Integer> map) {
@@ -174,7 +187,7 @@ public final class CollectionCalls {
         map.put(PRESENT, 1);
         map.putIfAbsent(PRESENT, 2);
         map.computeIfAbsent(PRESENT, day -> 3);
-        
+
         map.remove(ABSENT);
     }
 

@@ -1,6 +1,5 @@
 package services;
 
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -15,6 +14,7 @@ import dev.ariadne.sim.loading.RewriteOptions;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Trace;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;

@@ -84,10 +84,10 @@ class ArchitectureTest {
                     "sim.agent.bytecode",
                     "sim.agent.rewrite",
                     "sim.agent.probe",
-                    "sim.agent.install",
+                    "sim.agent.install"),
+            List.of(
                     "sim.text",
                     "sim.world",
-                    "sim.check",
                     "sim.network",
                     "sim.disk",
                     "sim.process",
@@ -99,19 +99,22 @@ class ArchitectureTest {
                     "sim.thread",
                     "sim.socket",
                     "sim.loading",
-                    "sim.machine",
-                    "sim.debug",
+                    "sim.machine"),
+            List.of(
+                    "sim.check",
                     "sim.nemesis",
                     "sim.effects",
                     "sim.workload.load",
                     "sim.workload.checks",
                     "sim.workload.http",
                     "sim.workload",
+                    "sim.harness",
+                    "sim.stub"),
+            List.of(
+                    "sim.debug",
                     "sim.engine.search",
                     "sim.engine.cause",
                     "sim.story",
-                    "sim.harness",
-                    "sim.stub",
                     "sim.engine.settings",
                     "sim.engine.run",
                     "sim.engine.finding",
@@ -119,13 +122,15 @@ class ArchitectureTest {
                     "sim.engine.report",
                     "sim.engine.shrink",
                     "sim.debug.replay",
-                    "sim.engine.batch",
+                    "sim.engine.batch"),
+            List.of(
                     "sim.junit.launch",
                     "sim.junit",
                     "sim.suite.summary",
                     "sim.suite.advice",
                     "sim.suite.requests",
-                    "sim.suite",
+                    "sim.suite"),
+            List.of(
                     "sim.linux.host",
                     "sim.linux.tracer",
                     "sim.linux.abi",
@@ -180,15 +185,9 @@ class ArchitectureTest {
                     "scenarios.lab.bench",
                     "scenarios.cli"));
 
-    /**
-     * Matches the classes that only keep a released name working: the deprecated aliases, and the facade {@code Batch}. They may depend on later
-     * packages.
-     */
-    private static final DescribedPredicate<JavaClass> FORWARDER = describe(
-            "are forwarders",
-            (JavaClass type) -> type.getName().matches("dev\\.ariadne\\.sim\\.harness\\.Batch(\\$.*)?")
-                    || (type.getPackageName().matches("dev\\.ariadne\\.(scenarios\\..*|sim\\.(hook|agent))")
-                            && type.getEnclosingClass().orElse(type).isAnnotatedWith(Deprecated.class)));
+    /** Matches the class {@code Batch}, which has the package of the test API but belongs to the engine. */
+    private static final DescribedPredicate<JavaClass> BATCH =
+            describe("are Batch", type -> type.getName().matches("dev\\.ariadne\\.sim\\.harness\\.Batch(\\$.*)?"));
 
     private static final String KNOSSOS = "dev.ariadne.checker.knossos";
 
@@ -261,7 +260,7 @@ class ArchitectureTest {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
                 String name = type.getPackageName();
-                return FORWARDER.test(type)
+                return BATCH.test(type)
                         ? SliceIdentifier.ignore()
                         : SliceIdentifier.of(name.startsWith(KNOSSOS) ? KNOSSOS : name);
             }
@@ -285,7 +284,7 @@ class ArchitectureTest {
                     noClasses()
                             .that()
                             .resideInAPackage(pattern(module.get(i)))
-                            .and(not(FORWARDER))
+                            .and(not(BATCH))
                             .should()
                             .dependOnClassesThat()
                             .resideInAnyPackage(after.toArray(String[]::new))
@@ -315,13 +314,8 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule no_class_uses_a_forwarder =
-            noClasses().that(not(FORWARDER)).should().dependOnClassesThat(FORWARDER);
-
-    @ArchTest
     static final ArchRule only_the_main_class_uses_the_lab = noClasses()
-            .that(not(FORWARDER))
-            .and()
+            .that()
             .resideOutsideOfPackage("dev.ariadne.scenarios.lab..")
             .and()
             .doNotHaveFullyQualifiedName("dev.ariadne.scenarios.cli.Main")
@@ -330,19 +324,9 @@ class ArchitectureTest {
             .resideInAPackage("dev.ariadne.scenarios.lab..");
 
     @ArchTest
-    static final ArchRule the_harness_does_not_depend_on_the_search = noClasses()
-            .that(not(FORWARDER))
-            .and()
-            .resideInAPackage("dev.ariadne.sim.harness..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("dev.ariadne.sim.engine.search..");
-
-    @ArchTest
-    static final ArchRule runs_and_their_settings_do_not_depend_on_rendering = noClasses()
-            .that(not(FORWARDER))
-            .and()
-            .resideInAnyPackage("dev.ariadne.sim.harness..", "dev.ariadne.sim.engine.settings..")
+    static final ArchRule settings_do_not_depend_on_rendering = noClasses()
+            .that()
+            .resideInAPackage("dev.ariadne.sim.engine.settings..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.ariadne.sim.story..");
@@ -366,9 +350,9 @@ class ArchitectureTest {
             .resideInAPackage("dev.ariadne.sim.network..");
 
     @ArchTest
-    static final ArchRule only_the_junit_and_suite_packages_depend_on_junit = noClasses()
+    static final ArchRule only_the_tour_of_the_command_line_depends_on_junit = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.ariadne.sim.junit..", "dev.ariadne.sim.suite..")
+            .resideInAPackage("dev.ariadne.scenarios..")
             .and()
             .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.cli\\.TourRunner.*")
             .should()
@@ -503,6 +487,13 @@ class ArchitectureTest {
                                 (JavaClass c) -> !c.getName()
                                         .matches(
                                                 "dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|FairClock|ParallelTrials)")))
+                .and(
+                        describe(
+                                "is not a check of the threads of machines",
+                                (JavaClass c) -> !c.getName()
+                                        .matches(
+                                                "dev\\.ariadne\\.sim\\.check\\.(DeadThreads|MissingTimeouts|OperationFailures|PeriodicTasks"
+                                                        + "|PossibleRetry|ProcessAlarms|ProgramAssertions|RaceCheck|Resources)(\\$.*)?")))
                 .and(describe(
                         "is not the real disk",
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.suite;
-import dev.ariadne.sim.engine.finding.Acceptance;
 
+import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.AcceptedFinding;
 import dev.ariadne.sim.engine.run.FindingId;

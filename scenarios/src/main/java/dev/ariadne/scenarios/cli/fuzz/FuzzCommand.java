@@ -143,10 +143,14 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
                             + " or power loss at that call. One seed takes thousands of runs. Only for the event-driven scenarios of the store.")
     private boolean crashes;
 
-    @Option(names = "--accept", description = "Add the findings to ariadne-accepted.txt in the current directory. The findings in that file do not fail the command.")
+    @Option(
+            names = "--accept",
+            description =
+                    "Add the findings to ariadne-accepted.txt in the current directory. The findings in that file do not fail the command.")
     private boolean accepts;
 
-    @Option( names = "--inevitable",
+    @Option(
+            names = "--inevitable",
             arity = "0..1",
             fallbackValue = "160",
             paramLabel = "RUNS",

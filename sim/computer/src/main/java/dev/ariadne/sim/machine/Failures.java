@@ -8,10 +8,12 @@ import dev.ariadne.sim.thread.Stacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the failures of a process into a failure of the run. Only the first failure of a process is reported. */
-final class Failures {
+@Internal
+public final class Failures {
     /** Bounds the search through an exception's causes, which can form a cycle. */
     private static final int CAUSES_MAX = 100;
 
@@ -38,7 +40,7 @@ final class Failures {
     }
 
     /** Returns an exception followed by its causes. */
-    static List<Throwable> chain(Throwable thrown) {
+    public static List<Throwable> chain(Throwable thrown) {
         List<Throwable> chain = new ArrayList<>();
         for (Throwable next = thrown; next != null && chain.size() < CAUSES_MAX; next = next.getCause()) {
             chain.add(next);
@@ -56,7 +58,7 @@ final class Failures {
     }
 
     /** Describes an exception and its root cause. */
-    static String describe(Throwable thrown) {
+    public static String describe(Throwable thrown) {
         Throwable root = Iterables.getLast(chain(thrown));
         return root == thrown ? thrown.toString() : thrown + ", caused by " + root;
     }

@@ -1,19 +1,11 @@
 package dev.ariadne.sim.machine;
-import dev.ariadne.sim.check.Resources;
-import dev.ariadne.sim.check.ProgramAssertions;
-import dev.ariadne.sim.check.ProcessAlarms;
-import dev.ariadne.sim.check.PeriodicTasks;
-import dev.ariadne.sim.check.DeadThreads;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.agent.bytecode.EnumState;
-import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.hook.AntithesisHooks;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.hook.memory.GarbageHooks;
 import dev.ariadne.sim.hook.process.SignalHooks;
-import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.hook.thread.ThreadGroupHooks;
 import dev.ariadne.sim.loading.ProgramSpace;
 import dev.ariadne.sim.network.SimNetwork;
@@ -51,17 +43,15 @@ final class MachineProcess extends JdkState implements Booted {
     final Sockets sockets;
     private final MachineProgram program;
     final Machine machine;
-    private final Body body;
+    final Body body;
     private final ProgramSpace space;
-    private final UserClasses userClasses;
+    final UserClasses userClasses;
     private final ProcessExit shutdown;
     private final ThreadGroup group;
 
-    final ProcessAlarms alarms;
+    private final ProcessListener listener;
     private final Failures failures;
-    private final PeriodicTasks periodicTasks;
-    private final DeadThreads deadThreads;
-    private final ProgramAssertions assertions;
+
     private final long startEpochMillis;
     private final long startNanos;
     private final List<String> allowedNativeCode;
@@ -114,21 +104,10 @@ final class MachineProcess extends JdkState implements Booted {
         failures = new Failures(host, machine.name(), activities);
         if (body instanceof Body.Installed installed && installed.installation().jar() != null) {
             OutdatedJar.describe(installed.installation().jar())
-                    .ifPresent(machine.machines().alarms().remarks::limit);
+                    .ifPresent(machine.machines().listener()::differs);
         }
-        deadThreads = new DeadThreads(machine.machines().world()::now, this::liveThreads);
-        alarms = new ProcessAlarms(machine, body, userClasses::isBesideEntryClass, deadThreads);
-        assertions =
-                new ProgramAssertions(machine.machines().checks(), host, machine.name(), line -> printed("out", line));
-        statics().put(AntithesisHooks.LISTENER, assertions);
+        listener = machine.machines().listener().started(new RunningProcess(this));
         statics().put(RecordedOperations.KEY, machine.machines().recorded);
-        periodicTasks = new PeriodicTasks(machine.name(), machine.machines().world()::now);
-        if (isUnderTest()) {
-            statics().put(ExecutorHooks.LISTENER, periodicTasks);
-            machine.machines()
-                    .activities
-                    .put(host.id(), new Resources.Activities(periodicTasks, deadThreads, sockets.repetitions()));
-        }
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startNanos = host.worldNow();
@@ -191,10 +170,6 @@ final class MachineProcess extends JdkState implements Booted {
         return userClasses.checksumOf(className);
     }
 
-    boolean isTestCode(String className) {
-        return body instanceof Body.Code && userClasses.isBesideEntryClass(className);
-    }
-
     String entryClass() {
         return body.entryClass();
     }
@@ -217,7 +192,7 @@ final class MachineProcess extends JdkState implements Booted {
     /** Reports the enums whose state this process inherits from the previous one. */
     void reportSharedEnums() {
         for (String name : space.sharedEnums()) {
-            userClassFile(name).flatMap(EnumState::fieldOf).ifPresent(field -> alarms.inheritsEnum(name, field));
+            userClassFile(name).flatMap(EnumState::fieldOf).ifPresent(field -> listener.inheritsEnum(name, field));
         }
     }
 
@@ -230,13 +205,9 @@ final class MachineProcess extends JdkState implements Booted {
         buffers.add(stream, origin);
     }
 
-    private void printed(String stream, String line) {
+    void printed(String stream, String line) {
         activities.record(Activity.Kind.LOG, stream, line);
         machine.printed(line);
-    }
-
-    private List<SimThread> liveThreads() {
-        return threads.alive();
     }
 
     // Lifecycle.
@@ -323,9 +294,7 @@ final class MachineProcess extends JdkState implements Booted {
     public void ended() {
         if (!isOver) {
             isOver = true;
-            periodicTasks.processEnded();
-            deadThreads.processEnded();
-            assertions.reportRemaining();
+            listener.processEnded();
             loseBuffers();
             threads.recordInterruption();
             threads.end();
@@ -335,7 +304,7 @@ final class MachineProcess extends JdkState implements Booted {
             if (powerLosses != null) {
                 powerLosses.processEnded();
             }
-            space.reuseObstacle().ifPresent(machine.machines().alarms().remarks::limit);
+            space.reuseObstacle().ifPresent(machine.machines().listener()::differs);
             body.giveBack(space);
             releaseObjects();
         }
@@ -362,7 +331,7 @@ final class MachineProcess extends JdkState implements Booted {
 
     @Override
     public void ended(SimThread thread, boolean isAnyoneLeft) {
-        deadThreads.ended(thread);
+        listener.threadEnded(thread);
         if (!isAnyoneLeft) {
             exit(status, true);
         }
@@ -410,9 +379,7 @@ final class MachineProcess extends JdkState implements Booted {
             failures.cannotLaunch(thrown);
             return false;
         }
-        machine.machines().swallowed.seen(thrown);
-
-        if (alarms.threadDied(thread, thrown, thread == main, body.failsRun(thrown, thread == main))) {
+        if (listener.threadDied(thread, thrown, thread == main, body.failsRun(thrown, thread == main))) {
             failures.uncaught(thread, thrown);
             return false;
         }
@@ -435,30 +402,20 @@ final class MachineProcess extends JdkState implements Booted {
 
         Throwable assertion = Failures.assertion(thrown);
         if (assertion != null && body.failsRun(assertion, false)) {
-            machine.machines().swallowed.seen(assertion);
+            listener.captured(assertion);
             failures.captured(thread, assertion);
         }
     }
 
     @Override
-    public void meets(SimThread thread, Throwable thrown, int line, boolean isCaught) {
-        alarms.meets(thread, thrown, line, isCaught);
-    }
-
-    @Override
-    public void advances(SimThread thread, int line, boolean isReturn) {
-        machine.machines().swallowed.advances(thread, line, isReturn);
-    }
-
-    @Override
-    public void raise(SimThread thread, GenericCheck check, String detail) {
-        alarms.raise(thread, check, detail);
+    public ProcessListener listener() {
+        return listener;
     }
 
     @Override
     public void retrieved(Throwable thrown) {
         failures.retrieved(thrown);
-        periodicTasks.cancelled(thrown);
+        listener.retrieved(thrown);
     }
 
     @Override
@@ -480,7 +437,7 @@ final class MachineProcess extends JdkState implements Booted {
 
     /** Is called when the test has ended. From then on, the test cannot wake the test code that runs in this process. */
     void testIsOver() {
-        assertions.reportRemaining();
+        listener.testEnded();
         machine.keep(failures.unreported());
         machine.throwUnreported();
         List<SimThread> waiting = blockedThreads();
@@ -501,7 +458,7 @@ final class MachineProcess extends JdkState implements Booted {
 
     @Override
     public void notChecked(String text) {
-        machine.machines().alarms().remarks.limit(machine.name() + ": " + text);
+        machine.machines().listener().differs(machine.name() + ": " + text);
     }
 
     @Override

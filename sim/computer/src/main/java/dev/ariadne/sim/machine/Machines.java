@@ -1,13 +1,7 @@
 package dev.ariadne.sim.machine;
-import dev.ariadne.sim.check.SwallowedAssertions;
-import dev.ariadne.sim.check.Resources;
 
-import com.google.common.collect.LinkedListMultimap;
-import com.google.common.collect.ListMultimap;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.install.ProgramClasses;
-import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.ProgramSource;
@@ -48,15 +42,10 @@ public final class Machines {
 
     private final Relay relay;
     final ScriptedFaults scriptedFaults;
-    final SwallowedAssertions swallowed = new SwallowedAssertions();
-
-    final ListMultimap<Integer, Resources.Activities> activities = LinkedListMultimap.create();
 
     final RecordedOperations recorded = new RecordedOperations();
 
-    boolean hasWorkload;
-
-    private Checks checks;
+    private @Nullable MachineListener listener;
     private boolean interleavesFields;
     private @Nullable HttpProbe probe;
 
@@ -65,7 +54,7 @@ public final class Machines {
         this.supervisor = supervisor;
         this.network = network;
         names = new HostNames(world.addresses());
-        checks = new Checks(world::now);
+
         monitors = new Monitors(world.draws("thread.notify"), true);
         relay = new Relay(world, schedule);
         scriptedFaults = new ScriptedFaults(world);
@@ -78,14 +67,9 @@ public final class Machines {
         ClassPath.load();
     }
 
-    /** Sets the checks that receive the assertions inside the programs, and the alarms of the generic checks. */
-    public void reportTo(Checks ofRun) {
-        checks = ofRun;
-    }
-
-    /** Must be called when the run has ended, even with a violation. */
-    public void reportSwallowedAssertion() {
-        swallowed.report(alarms());
+    /** Must be called before a machine is added. */
+    public void reportTo(MachineListener ofRun) {
+        listener = ofRun;
     }
 
     /** Returns whether the test has injected a fault itself, for example with {@link Machine#kill}. */
@@ -93,16 +77,12 @@ public final class Machines {
         return scriptedFaults.hasAny();
     }
 
-    Alarms alarms() {
-        return checks.alarms();
+    MachineListener listener() {
+        return Objects.requireNonNull(listener);
     }
 
     public RecordedCounts recordedCounts() {
         return recorded.counts();
-    }
-
-    Checks checks() {
-        return checks;
     }
 
     /** Allows thread switches before field accesses on machines that are added from now on. */
@@ -159,8 +139,6 @@ public final class Machines {
     public void close() {
         lastProcesses().forEach(MachineProcess::ended);
         relay.end();
-
-        activities.clear();
     }
 
     /** See {@link Relay#mostInitializers}. */

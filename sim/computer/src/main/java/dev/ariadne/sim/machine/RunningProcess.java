@@ -1,26 +1,25 @@
 package dev.ariadne.sim.machine;
-import dev.ariadne.sim.check.ProgrammingErrors;
-import dev.ariadne.sim.check.ProcessAlarms;
 
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.socket.Repetitions;
 import dev.ariadne.sim.socket.SocketUsage;
 import dev.ariadne.sim.thread.SimThread;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
-/** Gives the generic checks access to the current process of a machine. Reading its state does not affect the run. */
+/** Gives other modules access to a process of a machine. Reading its state does not affect the run. */
 @Internal
 public final class RunningProcess {
     final MachineProcess process;
 
-    private RunningProcess(MachineProcess process) {
+    RunningProcess(MachineProcess process) {
         this.process = process;
     }
 
@@ -36,7 +35,7 @@ public final class RunningProcess {
         return (SimThread) Objects.requireNonNull(Guest.of(Thread.currentThread()));
     }
 
-    /** Runs an operation on the current thread, and lets the generic checks watch its waits. */
+    /** Runs an operation on the current thread, and reports its waits. */
     public static void runOperation(String id, Task operation) throws Exception {
         SimThread thread = currentThread();
         thread.operationWaits.enter(id);
@@ -49,55 +48,55 @@ public final class RunningProcess {
         thread.operationWaits.leave(null);
     }
 
-    /**
-     * Raises an alarm if the exception of an operation on the current thread wraps an assertion or is a programming error.
-     *
-     * @param isExpected whether the operation documents the exception, which is then not a programming error
-     * @return whether the exception is an ordinary failure
-     */
-    public static boolean checkFailure(Throwable thrown, boolean isExpected) {
-        SimThread thread = currentThread();
-        return SimThread.simulate(() -> alarmsOf(thread).operationFailed(thread, thrown, isExpected));
-    }
-
-    /** Declares the exceptions that a workload of the current process expects. */
-    public static void declare(Predicate<Throwable> isExpected) {
-        alarmsOf(currentThread()).declare(isExpected);
-    }
-
-    /** Returns the first of the most serious failures. */
-    public static Throwable worstOf(List<Throwable> failures) {
-        return SimThread.simulate(() -> Collections.max(
-                failures,
-                Guest.of(Thread.currentThread()) instanceof SimThread thread
-                        ? alarmsOf(thread).bySeverity()
-                        : Comparator.comparing((Throwable failure) -> failure instanceof Error)
-                                .thenComparing(failure ->
-                                        ProgrammingErrors.find(failure).isPresent())));
-    }
-
-    /** Returns whether an error on the current thread is an assertion of the test, as opposed to the {@code assert} of a library. */
-    public static boolean isTestAssertion(Throwable thrown) {
-        return SimThread.simulate(() -> alarmsOf(currentThread()).isTestAssertion(thrown));
-    }
-
-    /** Records that an operation of the current thread has failed an assertion. The thread continues until the run ends. */
-    public static void assertionFailed(AssertionError assertion) {
-        SimThread.simulate(() -> alarmsOf(currentThread()).assertionFailed(currentThread(), assertion));
-    }
-
     /** Declares a real file that the process of a thread uses outside the file system of its machine. */
     public static void addInput(SimThread thread, RealInput input) {
         ((MachineProcess) thread.owner()).machine.machines().inventory.addInput(input);
     }
 
-    private static ProcessAlarms alarmsOf(SimThread thread) {
-        return ((MachineProcess) thread.owner()).alarms;
-    }
-
     /** Returns whether Ariadne supplies the program, as it does for a database or a broker. */
     public boolean isInfrastructure() {
         return process.entryClass().startsWith("dev.ariadne.sim.");
+    }
+
+    public Machine machine() {
+        return process.machine;
+    }
+
+    public ThreadedHost host() {
+        return process.host;
+    }
+
+    /** Returns the state that the hooks keep for this process. */
+    public Map<String, @Nullable Object> statics() {
+        return process.statics();
+    }
+
+    /** Adds a line to the machine's log. */
+    public void print(String line) {
+        process.printed("out", line);
+    }
+
+    /** Returns whether a class is in the same folder as the test, or as the main class of a server. */
+    public boolean isBesideEntryClass(String className) {
+        return process.userClasses.isBesideEntryClass(className);
+    }
+
+    public boolean isTestCode(String className) {
+        return process.body instanceof Body.Code && isBesideEntryClass(className);
+    }
+
+    /** Returns whether the test method itself runs in this process. */
+    public boolean runsWholeTest() {
+        return process.body instanceof TestProcess;
+    }
+
+    /** Returns whether the process runs only code of Ariadne itself. */
+    public boolean isTool() {
+        return process.body instanceof Body.Tool;
+    }
+
+    public Repetitions repetitions() {
+        return process.sockets.repetitions();
     }
 
     public boolean isUnderTest() {

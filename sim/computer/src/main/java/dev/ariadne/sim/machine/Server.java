@@ -1,8 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.observe.CompletedSetup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -98,11 +95,10 @@ final class Server {
      *
      * @param isAwaited whether the test is waiting for servers to become ready, in which case no fault is active
      * @param hasFaults whether faults may be active
-     * @param isUndisturbed whether the run has had no fault at all
      * @return the reason to fail the run, or null
      */
     @Nullable
-    String exited(MachineProcess process, boolean isAwaited, boolean hasFaults, boolean isUndisturbed) {
+    String exited(MachineProcess process, boolean isAwaited, boolean hasFaults) {
         int status = process.exitStatus().orElse(1);
         String exit = "exited with status " + status;
         if (process.wasAskedToStop()) {
@@ -121,16 +117,7 @@ final class Server {
         } else if (isAwaited && ++failedStarts >= STARTS_MAX) {
             return machine.name() + " cannot restart: it " + exit + ", " + STARTS_MAX + " times in a row.";
         }
-        String restart = machine.name() + " " + exit + " and was restarted.";
-        Alarms alarms = machine.machines().alarms();
-        alarms.remarks.note(restart);
-        // Without a workload, a server may be a stub that serves one client and then returns.
-        if (isUndisturbed
-                && failedStart == null
-                && (status != 0 || (machine.machines().hasWorkload && !conditions.isEmpty()))) {
-            String detail = machine.name() + " " + exit + ", although no fault had happened.";
-            alarms.raise(GenericCheck.FAILURE_WITHOUT_FAULT, new Alarm(detail).formerlyWarning(restart + " "));
-        }
+        machine.machines().listener().restarts(machine, status, !conditions.isEmpty(), failedStart != null);
         long delay = RESTART_NANOS;
         if (backsOff && ++exits >= STARTS_MAX) {
             delay <<= Math.min(exits - STARTS_MAX, DOUBLINGS_MAX);

@@ -187,15 +187,14 @@ public final class Services {
      * @param hasFaults whether faults may be active
      * @return the reason to fail the run, or null
      */
-    public static @Nullable String exited(
-            Machine machine, boolean isAwaited, boolean hasFaults, boolean isUndisturbed) {
+    public static @Nullable String exited(Machine machine, boolean isAwaited, boolean hasFaults) {
         if (machine.restart().isPending()) {
             machine.restart().exited();
             return null;
         }
         Server server = machine.server();
         MachineProcess process = machine.lastProcess();
-        return server == null || process == null ? null : server.exited(process, isAwaited, hasFaults, isUndisturbed);
+        return server == null || process == null ? null : server.exited(process, isAwaited, hasFaults);
     }
 
     /** Returns the reason to fail the run if a server's first start failed while the test was not waiting for it, or else null. */
@@ -281,8 +280,7 @@ public final class Services {
         return text.toString();
     }
 
-    /** Records that the run of a machine has a workload. */
-    public static void addWorkload(Machine machine) {
-        machine.machines().hasWorkload = true;
+    public static MachineListener listenerOf(Machine machine) {
+        return machine.machines().listener();
     }
 }

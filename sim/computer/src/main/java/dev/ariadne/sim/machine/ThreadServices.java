@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.file.IoCall;
 import dev.ariadne.sim.file.ProcessServices;
 import dev.ariadne.sim.hook.Guest;
@@ -37,7 +36,7 @@ final class ThreadServices implements ProcessServices {
         }
     }
 
-    /** Records a gap if the path exists on the real computer, because the test then probably expects the program to see it. */
+    /** Reports a path that exists on the real computer, because the test then probably expects the program to see it. */
     @Override
     public void notFound(Path path, boolean isDirectory) {
         Guest.beginOutside();
@@ -45,9 +44,8 @@ final class ThreadServices implements ProcessServices {
             if (!OF_SYSTEM.matcher(path.toString()).matches()
                     && (isDirectory ? Files.isDirectory(path) : Files.isRegularFile(path))) {
                 machine.machines()
-                        .alarms()
-                        .remarks
-                        .limit(
+                        .listener()
+                        .differs(
                                 machine.name() + ": " + path + " exists on this computer, but not on the machine."
                                         + " Share it or its directory with JavaProgram.withFiles, or create it with Machine.write.");
             }
@@ -61,16 +59,8 @@ final class ThreadServices implements ProcessServices {
     @Override
     public void mappedForWriting() {
         MachineProcess process = machine.machines().lastProcess(host.id());
-        if (process != null && process.isUnderTest()) {
-            machine.machines()
-                    .alarms()
-                    .remarks
-                    .add(
-                            new Gap(
-                                    Gap.Kind.MAPPED_FILE,
-                                    "mapped file",
-                                    machine.name()
-                                            + " maps a file for writing. Writes to a mapping are not steps, so the sweep tries no crash between them"));
+        if (process != null) {
+            process.listener().mapsFileForWriting();
         }
     }
 

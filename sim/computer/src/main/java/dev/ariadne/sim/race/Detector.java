@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the threads of one run share, and the limits on its cost. Only the thread that has the turn uses it. */
-final class Detector {
+public final class Detector {
     /** A busy loop must not use up the accesses of the whole run. A dense run passes a site of its operation about 500 times. */
     private static final int PASSES_MAX = 5_000;
 
@@ -41,7 +41,7 @@ final class Detector {
     /** The sum of the published times of all threads. A clock with this sum has nothing to acquire. */
     int ticks;
 
-    Detector(Consumer<Race> listener) {
+    public Detector(Consumer<Race> listener) {
         this.listener = listener;
         // A hook can run inside a class loader, where it must not load the detector's classes.
         var unused = shadows.variableOf(shadows.of(this), 0);
@@ -49,14 +49,14 @@ final class Detector {
         RaceHooks.countDetectors(1);
     }
 
-    void close() {
+    public void close() {
         RaceHooks.countDetectors(-1);
         barrier();
         events = EVENTS_MAX;
         sites = new SiteState[0];
     }
 
-    boolean isExhausted() {
+    public boolean isExhausted() {
         return accesses >= ACCESSES_MAX || events >= EVENTS_MAX;
     }
 
@@ -76,7 +76,7 @@ final class Detector {
         return isAdmitted;
     }
 
-    void barrier() {
+    public void barrier() {
         if (shadows.created > 0) {
             shadows = new ShadowTable();
             network = new Shadow(this);

@@ -42,9 +42,15 @@ public final class ThreadClock implements RaceHooks.Listener {
     private boolean readsOptimistically;
 
     /** @param structure is empty unless the call may change the structure of a collection */
- private record Call(Shadow collection, Shadow.Variable variable, Shadow.Access start, OptionalLong structure) {}
+    private record Call(Shadow collection, Shadow.Variable variable, Shadow.Access start, OptionalLong structure) {}
 
-    ThreadClock(Detector detector, Object process, String name, boolean runsTestCode) {
+    /** Supplies the clock of each new thread, or null if the run has no detector. */
+    public interface Source {
+        @Nullable
+        ThreadClock clockFor(Object process, String thread, boolean runsTestCode);
+    }
+
+    public ThreadClock(Detector detector, Object process, String name, boolean runsTestCode) {
         this.detector = detector;
         this.process = process;
         this.name = name;
@@ -63,7 +69,7 @@ public final class ThreadClock implements RaceHooks.Listener {
             case RELEASE -> release(target, key);
             case ACCESS -> access(target == null ? process : target, key, site);
             case ENTRY -> accessEntry(target);
- case RETURN -> endCall(openCalls.remove(site));
+            case RETURN -> endCall(openCalls.remove(site));
             case SEND -> detector.send(key, publish());
             case RECEIVE -> clock = clock.join(detector.sentOn(key));
             case BEGIN_INITIALIZER -> initializers++;
@@ -89,7 +95,7 @@ public final class ThreadClock implements RaceHooks.Listener {
             seenInRaces = VectorClock.ZERO;
             slot = NO_SLOT;
             openCalls.clear();
- latest = null;
+            latest = null;
             hasUnreleasedAccess = false;
         }
     }
@@ -141,7 +147,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     private void access(Object target, int key, int siteIndex) {
         openCalls.remove(siteIndex); // the previous call may have thrown an exception
         latest = null;
-SiteState site = detector.site(siteIndex);
+        SiteState site = detector.site(siteIndex);
         boolean isCall = site.code.kind() == CheckedSite.Kind.CALL;
         if (isCall && target instanceof StampedLock) { // the program discards an optimistic read that has raced
             readsOptimistically = site.code.called().startsWith("tryOptimisticRead");

@@ -1,5 +1,4 @@
 package dev.ariadne.sim.race;
-import java.util.UUID;
 
 import dev.ariadne.sim.agent.CheckedSite;
 import dev.ariadne.sim.hook.Privileged;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,7 +47,15 @@ final class UnsafeTypes {
     private static final List<Class<?>> WITH_MOD_COUNT =
             List.of(AbstractList.class, TreeMap.class, IdentityHashMap.class, WeakHashMap.class);
 
-    private static final List<Class<?>> VALUES = List.of(String.class, Integer.class, Long.class, Short.class, Byte.class, Character.class, Boolean.class, UUID.class);
+    private static final List<Class<?>> VALUES = List.of(
+            String.class,
+            Integer.class,
+            Long.class,
+            Short.class,
+            Byte.class,
+            Character.class,
+            Boolean.class,
+            UUID.class);
 
     private static final Pattern ANONYMOUS = Pattern.compile(".*\\$\\d+");
 

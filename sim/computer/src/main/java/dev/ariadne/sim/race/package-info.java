@@ -30,7 +30,7 @@
  * <p><b>Limits.</b> Omitting an access is always safe, so a hot site is checked only for its first passes. Omitting an edge is not safe, so a full
  * table acts as a barrier, after which the detector can forget everything.
  *
- * <p><b>Verdict.</b> {@link dev.ariadne.sim.check.RaceCheck} raises its alarms when the test has ended, so they hide no other failure. A knob marks the
+ * <p><b>Verdict.</b> The test kit's {@code RaceCheck} raises its alarms when the test has ended, so they hide no other failure. A knob marks the
  * plan of a run that a race has failed. Its replays and its shrunk variants therefore have the detector.
  */
 @Internal

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.schedule;
 
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.race.ThreadClock;
 import dev.ariadne.sim.world.Variation;
 import dev.ariadne.sim.world.World;
@@ -68,7 +67,7 @@ public final class Schedule {
     private long longestFileHoldNanos;
     private boolean hasConcurrentOwnCode;
     private @Nullable ClockListener clockListener;
-    private @Nullable RaceCheck races;
+    private ThreadClock.Source clocks = (process, thread, runsTestCode) -> null;
 
     public Schedule(World world, Scheduling scheduling) {
         this.world = world;
@@ -168,13 +167,12 @@ public final class Schedule {
         return accessSwitches != null;
     }
 
-    public void reportTo(RaceCheck check) {
-        races = check;
+    public void useClocks(ThreadClock.Source source) {
+        clocks = source;
     }
 
-    /** See {@link RaceCheck#clockFor}. */
-    public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
-        return races == null ? null : races.clockFor(process, thread, runsTestCode);
+    public ThreadClock.Source clocks() {
+        return clocks;
     }
 
     /** Returns whether threads must report their steps inside the JDK's classes. */

@@ -5,7 +5,6 @@ import static com.google.common.base.Verify.verify;
 import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.hook.RaceHooks;
@@ -146,9 +145,7 @@ public final class Sockets extends NetCalls {
         long pause = loop.pauseNanos(host.now());
         if (pause > 0) {
             if (loop.hasJustBecomeLong(pause)) {
-                thread().raise(
-                                GenericCheck.BUSY_LOOP,
-                                "it has been polling a socket or a selector for 2 s without waiting.");
+                thread().spins("it has been polling a socket or a selector for 2 s without waiting.");
             }
             descriptor.waiting.await(thread(), pause, false);
             loop.resumed(host.now());

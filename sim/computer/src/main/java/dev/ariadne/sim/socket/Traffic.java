@@ -1,7 +1,6 @@
 package dev.ariadne.sim.socket;
 
 import com.google.common.base.Ascii;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.process.Host;
 import dev.ariadne.sim.schedule.StepVisits;
@@ -101,10 +100,8 @@ final class Traffic {
         if (++failedConnects == STORM_CONNECTS
                 && Guest.of(Thread.currentThread()) instanceof SimThread thread
                 && !thread.isInDenseRun()) {
-            SimThread.simulate(() -> thread.raise(
-                    GenericCheck.BUSY_LOOP,
-                    "the process reconnects to " + name(remote) + " without a backoff; " + STORM_CONNECTS
-                            + " connects have failed within 3 s."));
+            SimThread.simulate(() -> thread.spins("the process reconnects to " + name(remote) + " without a backoff; "
+                    + STORM_CONNECTS + " connects have failed within 3 s."));
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.thread;
 
-import dev.ariadne.sim.check.GenericCheck;
-
 /** Accounts for the processor time of one thread, and pauses the thread while its work takes simulated time. */
 final class Computation {
     /** The simulated duration of a batch of loop iterations. It lets time pass during a busy wait. */
@@ -140,7 +138,7 @@ final class Computation {
             busyLoopAt = Long.MAX_VALUE;
             // A thread may spin while it waits for a stalled one.
             if (!threads.schedule.heldTime().hasStalledSince(threads.host.worldNow() - BUSY_LOOP_NANOS)) {
-                thread.raise(GenericCheck.BUSY_LOOP, "it has been spinning for 2 s without waiting.");
+                thread.spins("it has been spinning for 2 s without waiting.");
             }
         }
         isComputing = true;

@@ -2,7 +2,6 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.agent.SourceLine;
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.RaceHooks;
@@ -82,7 +81,7 @@ public final class SimThread extends ProcessGuest {
         observer = threads.activities().observe(this);
         listener = observer == null ? null : new TraceListener(this, observer);
         draws = threads.host.draws("thread.draws." + number);
-        clock = threads.schedule.clockFor(threads.process, thread.getName(), threads.owner.runsTestCode());
+        clock = threads.schedule.clocks().clockFor(threads.process, thread.getName(), threads.owner.runsTestCode());
         races = clock;
         execution = new Execution(this);
         computation = new Computation(this, threads);
@@ -656,22 +655,22 @@ public final class SimThread extends ProcessGuest {
 
     // Diagnostics.
 
-    /** Raises the alarm of a generic check at this thread's current line. */
-    public void raise(GenericCheck check, String detail) {
-        simulate(() -> threads.owner.raise(this, check, detail));
+    /** Reports that this thread has been repeating something for seconds without a pause. */
+    public void spins(String description) {
+        threads.owner.listener().spins(this, description);
     }
 
     @Override
     public void meets(Throwable exception, int line, boolean isCaught) {
         if (!killed) {
-            threads.owner.meets(this, exception, line, isCaught);
+            threads.owner.listener().meets(this, exception, line, isCaught);
         }
     }
 
     @Override
     public void advances(int line, boolean isReturn) {
         if (!killed) {
-            threads.owner.advances(this, line, isReturn);
+            threads.owner.listener().advances(this, line, isReturn);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.thread;
 
-import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
@@ -77,14 +76,7 @@ public interface ThreadOwner {
     /** See {@link Guest#captured}. */
     default void captured(SimThread thread, Throwable thrown) {}
 
-    /** See {@link Guest#meets}. */
-    default void meets(SimThread thread, Throwable thrown, int line, boolean isCaught) {}
-
-    /** See {@link Guest#advances}. */
-    default void advances(SimThread thread, int line, boolean isReturn) {}
-
-    /** See {@link SimThread#raise}. */
-    default void raise(SimThread thread, GenericCheck check, String detail) {}
+    ThreadListener listener();
 
     /** See {@link Guest#retrieved}. */
     default void retrieved(Throwable thrown) {}

@@ -111,9 +111,6 @@ public final class Threads {
     /** The time of the local monotonic clock at which the process started. */
     final long startNanos;
 
-    /** The longest timeout of a wait inside an operation; see {@link OperationWaits}. */
-    long longestOperationTimeout;
-
     /** The simulated processor time of all threads. */
     long cpuNanos;
 

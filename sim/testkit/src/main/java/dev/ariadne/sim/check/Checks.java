@@ -1,6 +1,6 @@
 package dev.ariadne.sim.check;
-import dev.ariadne.sim.process.NameCounts;
 
+import dev.ariadne.sim.process.NameCounts;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;

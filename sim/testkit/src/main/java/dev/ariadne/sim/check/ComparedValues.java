@@ -1,10 +1,10 @@
 package dev.ariadne.sim.check;
-import dev.ariadne.sim.world.Frames;
 
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.check.Evidence.Kind;
 import dev.ariadne.sim.hook.Attachments;
 import dev.ariadne.sim.hook.thread.AssertionHooks;
+import dev.ariadne.sim.world.Frames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

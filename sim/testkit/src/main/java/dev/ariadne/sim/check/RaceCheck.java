@@ -1,8 +1,8 @@
 package dev.ariadne.sim.check;
-import dev.ariadne.sim.race.ThreadClock;
-import dev.ariadne.sim.race.Race;
-import dev.ariadne.sim.race.Detector;
 
+import dev.ariadne.sim.race.Detector;
+import dev.ariadne.sim.race.Race;
+import dev.ariadne.sim.race.ThreadClock;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a run has the detector, and which of its races are harmful. */
+@Internal
 public final class RaceCheck {
     /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
     public static final int ONE_IN = 5;

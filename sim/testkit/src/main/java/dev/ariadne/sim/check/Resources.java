@@ -1,12 +1,11 @@
 package dev.ariadne.sim.check;
-import dev.ariadne.sim.machine.RunningProcess;
-import dev.ariadne.sim.machine.MachineProcess;
-import dev.ariadne.sim.machine.Machine;
 
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.hook.memory.CollectionFields;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.socket.Repetitions;
 import dev.ariadne.sim.socket.SocketUsage;
 import dev.ariadne.sim.text.Quantities;
@@ -34,15 +33,12 @@ public final class Resources {
     /** The periodic tasks, the dead threads and the requests of one process, which are kept after the process has ended. */
     record Activities(PeriodicTasks tasks, DeadThreads threads, Repetitions requests) {}
 
-    private static Stream<MachineProcess> processOf(Machine machine) {
-        return RunningProcess.of(machine)
-                .filter(running -> !running.isInfrastructure())
-                .map(running -> running.process)
-                .stream();
+    private static Stream<RunningProcess> processOf(Machine machine) {
+        return RunningProcess.of(machine).filter(running -> !running.isInfrastructure()).stream();
     }
 
     private static Stream<SocketUsage.Connection> connectionsOf(Machine machine) {
-        return processOf(machine).flatMap(process -> process.sockets.usage().connections().stream());
+        return processOf(machine).flatMap(process -> process.sockets().connections().stream());
     }
 
     /** Removes the parts of a name that can differ between two runs with one bug. */
@@ -55,7 +51,7 @@ public final class Resources {
         List<Usage> all = new ArrayList<>();
         Multimaps.index(
                         processOf(machine)
-                                .flatMap(process -> process.threads.alive().stream())
+                                .flatMap(process -> process.threads().stream())
                                 .iterator(),
                         thread -> withoutNumbers(thread.name()))
                 .asMap()
@@ -123,7 +119,7 @@ public final class Resources {
 
     /** Returns the retries and the ended periodic tasks of all processes that a machine has had. The test must have ended. */
     public static Stream<Usage> activities(Machine machine, long tasksEndedSince) {
-        return machine.machines().activities.get(machine.id()).stream()
+        return ProgramChecks.of(machine).activities.get(machine.id()).stream()
                 .flatMap(each -> Stream.concat(
                         each.tasks.usage(tasksEndedSince),
                         each.requests.longest().stream().map(storm -> ofRetries(machine, storm))));
@@ -131,7 +127,7 @@ public final class Resources {
 
     /** Returns the dead threads of all processes that a machine has had. */
     public static Stream<DeadThreads.Death> deadThreads(Machine machine) {
-        return machine.machines().activities.get(machine.id()).stream().flatMap(each -> each.threads.deaths());
+        return ProgramChecks.of(machine).activities.get(machine.id()).stream().flatMap(each -> each.threads.deaths());
     }
 
     private static Usage ofRetries(Machine machine, Repetitions.Storm storm) {
@@ -160,7 +156,8 @@ public final class Resources {
                     + " of its sockets, although it saw their connections end at least " + DEAD_SOCKET_TIME.toSeconds()
                     + " s ago. The first was connected to " + peers.get(0) + "."
                     + (others.isEmpty() ? "" : " Others were connected to " + list(others) + ".");
-            machine.machines()
+            ProgramChecks.of(machine)
+                    .checks
                     .alarms()
                     .raise(GenericCheck.LEAK, evidenceOf(peers).attachTo(new Alarm(detail)));
         }

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.check;
-import dev.ariadne.sim.machine.Failures;
 
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.library.TestLibraries;
+import dev.ariadne.sim.machine.Failures;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.ArrayList;

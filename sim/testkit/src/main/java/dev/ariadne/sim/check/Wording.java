@@ -1,9 +1,9 @@
 package dev.ariadne.sim.check;
-import dev.ariadne.sim.world.Frames;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
 import dev.ariadne.sim.agent.bytecode.MethodLines;
+import dev.ariadne.sim.world.Frames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

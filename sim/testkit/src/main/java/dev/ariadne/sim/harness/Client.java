@@ -1,6 +1,7 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.OperationFailures;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
@@ -86,7 +87,7 @@ public final class Client {
         } catch (Exception e) {
             failed++;
             lastFailure = e;
-            var unused = RunningProcess.checkFailure(e, false);
+            var unused = OperationFailures.check(e, false);
             Services.logAndSleep("operation failed: " + e, pauseMillis);
             pauseMillis = Math.min(2 * pauseMillis, PAUSE_MAX_MILLIS);
             return false;

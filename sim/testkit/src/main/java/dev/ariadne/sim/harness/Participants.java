@@ -5,11 +5,11 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Resources;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.machine.RecordedCounts;
-import dev.ariadne.sim.check.Resources;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;
@@ -426,9 +426,7 @@ final class Participants {
     void exited(int id) {
         for (Machine machine : sim.simulator.added) {
             hasServerExited |= machine.id() == id && Services.hasFailed(machine);
-            String reason = machine.id() == id
-                    ? Services.exited(machine, awaitsServers, hasFaults(), new WorkloadHarness(sim).isUndisturbed())
-                    : null;
+            String reason = machine.id() == id ? Services.exited(machine, awaitsServers, hasFaults()) : null;
             if (reason != null) {
                 sim.simulator.violated(FailureType.SERVER_EXITED.label, reason + Services.lastLogLines(machine));
             }

@@ -7,12 +7,13 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.process.Buggify;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Innermost;
 import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.check.ProgramChecks;
+import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.effects.DataStore;
@@ -38,8 +39,8 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.SimNetwork;
+import dev.ariadne.sim.process.Buggify;
 import dev.ariadne.sim.process.Supervisor;
-import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.SiteCoverage;
 import dev.ariadne.sim.workload.checks.SuccessRate;
@@ -120,6 +121,8 @@ public final class Simulator {
     @Nullable
     Machines machines;
 
+    private @Nullable ProgramChecks programChecks;
+
     /** Null unless the test itself runs on a machine. */
     @Nullable
     TestMachine testMachine;
@@ -165,7 +168,7 @@ public final class Simulator {
         schedule = new Schedule(world, spec.scheduling());
         schedule.endPlanAt(spec.generatesFrom());
         races = new RaceCheck(alarms, spec.hasRaceDetector());
-        schedule.reportTo(races);
+        schedule.useClocks(races::clockFor);
         schedule.onInitializer(progress::renewTimeLimit);
         if (spec.searchesDataRaces()) {
             schedule.searchDataRaces();
@@ -261,8 +264,8 @@ public final class Simulator {
             String text = Innermost.behind(String.valueOf(e.getMessage()), e);
             checks.violated(e.getClass().getSimpleName(), text, e);
         }
-        if (machines != null) {
-            machines.reportSwallowedAssertion();
+        if (programChecks != null) {
+            programChecks.reportSwallowedAssertion();
         }
         if (machines != null && (hasFailedItself || !alarms.examine())) {
             participants.workloads.testEnded();
@@ -625,7 +628,9 @@ public final class Simulator {
         Machines there = machines;
         if (there == null) {
             there = new Machines(world, supervisor, network, schedule);
-            there.reportTo(checks);
+            programChecks = new ProgramChecks(checks, new WorkloadHarness(sim)::isUndisturbed);
+            there.reportTo(programChecks);
+            atEnd.push(programChecks::close);
 
             machines = there;
             if (effectsReference instanceof EffectsReference.Learning) {

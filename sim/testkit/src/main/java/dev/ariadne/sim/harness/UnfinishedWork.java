@@ -1,9 +1,9 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Resources;
 import dev.ariadne.sim.machine.CodeProgress;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.check.Resources;
 import dev.ariadne.sim.machine.TestClasses;
 import java.time.Duration;
 import java.util.List;

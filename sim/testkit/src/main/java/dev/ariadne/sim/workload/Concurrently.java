@@ -1,6 +1,6 @@
 package dev.ariadne.sim.workload;
 
-import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.check.OperationFailures;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.thread.AwaitedTasks;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public final class Concurrently {
     }
 
     private static void throwWorst(List<Throwable> failures) throws Exception {
-        Throwable worst = RunningProcess.worstOf(failures);
+        Throwable worst = OperationFailures.worstOf(failures);
         for (Throwable failure : failures) {
             if (!failure.equals(worst)) {
                 worst.addSuppressed(failure);

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.workload;
 
+import dev.ariadne.sim.check.OperationFailures;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.checks.Aftermath;
 import dev.ariadne.sim.workload.checks.CheckedLoad;
@@ -139,7 +139,7 @@ final class WorkloadRun {
 
         @Override
         public boolean isTestAssertion(AssertionError thrown) {
-            return code instanceof OpenScript || RunningProcess.isTestAssertion(thrown);
+            return code instanceof OpenScript || OperationFailures.isTestAssertion(thrown);
         }
 
         @Override

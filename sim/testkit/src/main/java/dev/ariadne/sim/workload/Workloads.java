@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.Streams;
+import dev.ariadne.sim.check.ProgramChecks;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;
@@ -67,7 +68,7 @@ public final class Workloads {
         if (isEmbedded) {
             Services.notReadyWhile(machine, () -> !run.isOpen());
         }
-        Services.addWorkload(machine);
+        ProgramChecks.of(machine).addWorkload();
         current.add(run);
         all.add(run);
         return run.workload;

@@ -23,7 +23,8 @@ final class AccessReports extends SynchronizationReports {
                     + "|javax/(crypto|xml)/.*|org/xml/sax/XMLReader|java/lang/(StringBuilder|Appendable|Iterable)|java/util/concurrent/locks/StampedLock");
 
     /** Matches the names and descriptors of the methods that read or replace the value of a map's entry. */
-    private static final Pattern ON_ENTRY = Pattern.compile("(get|getOrDefault|put|replace|merge|compute|computeIfPresent)\\(Ljava/lang/Object;.*");
+    private static final Pattern ON_ENTRY =
+            Pattern.compile("(get|getOrDefault|put|replace|merge|compute|computeIfPresent)\\(Ljava/lang/Object;.*");
 
     private static final String ARRAY = "[";
     private static final Map<String, Integer> FIELD_NUMBERS = new HashMap<>();

@@ -265,7 +265,8 @@ public final class BatchResults {
 
     /** Returns the list of findings, preceded by the changes of the accepted file. */
     public List<String> findingLines() {
-        return Stream.concat(remarks.stream(), FindingLines.of(findings).lines().stream()).toList();
+        return Stream.concat(remarks.stream(), FindingLines.of(findings).lines().stream())
+                .toList();
     }
 
     /** Returns why the accepted findings do not let the batch pass. */

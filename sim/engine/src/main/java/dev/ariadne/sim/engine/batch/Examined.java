@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.cause.Conclusion;
 import dev.ariadne.sim.engine.cause.Investigation;
@@ -18,6 +17,7 @@ import dev.ariadne.sim.engine.shrink.Variants;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.world.Frames;
 import java.util.Objects;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.finding.RunId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.ariadne.sim.engine.cause;
-import dev.ariadne.sim.observe.CommitLog;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.engine.cause.CallSites.Call;
+import dev.ariadne.sim.observe.CodePath;
+import dev.ariadne.sim.observe.CommitLog;
 import dev.ariadne.sim.observe.CommitLog.Outcome;
 import dev.ariadne.sim.observe.CommitLog.Request;
-import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Lines;

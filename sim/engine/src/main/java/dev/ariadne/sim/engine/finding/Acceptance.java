@@ -147,7 +147,9 @@ public final class Acceptance {
      * @param acceptsAll whether {@code -Dsim.accept} is set
      */
     public static boolean decide(Stream<AcceptedFinding> entries, boolean followsFault, boolean acceptsAll) {
-        return acceptsAll || entries.anyMatch(entry -> !entry.isImprecise() && (followsFault || !entry.has(Qualifier.AFTER_FAULTS)));
+        return acceptsAll
+                || entries.anyMatch(
+                        entry -> !entry.isImprecise() && (followsFault || !entry.has(Qualifier.AFTER_FAULTS)));
     }
 
     public boolean accepts(Occurrence occurrence) {

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.report;
 
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.Divergence;
@@ -13,6 +12,7 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.engine.report;
 
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Secrets;
+import dev.ariadne.sim.world.Frames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.engine.run;
 
 import dev.ariadne.sim.check.FailureType;
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.engine.search.Survey;
 import dev.ariadne.sim.harness.Fingerprint;
@@ -16,6 +15,7 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.thread.SpinningError;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.run;
 
+import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Budget;
@@ -11,7 +12,6 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Trace;

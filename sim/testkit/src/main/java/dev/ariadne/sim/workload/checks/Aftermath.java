@@ -1,14 +1,14 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.DeadThreads;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.check.Wording;
-import dev.ariadne.sim.check.DeadThreads;
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.check.Resources;
-import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.check.Usage;
+import dev.ariadne.sim.check.Wording;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.workload.load.Call;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;

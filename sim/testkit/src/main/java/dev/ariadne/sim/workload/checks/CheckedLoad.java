@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.DataStore;
@@ -24,6 +23,7 @@ import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.Phase;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Frames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.workload.checks;
 
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.check.Resources;
+import dev.ariadne.sim.check.Usage;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.check.Usage;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
 import java.time.Duration;

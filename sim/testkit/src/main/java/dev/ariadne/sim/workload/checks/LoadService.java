@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.OperationFailures;
 import dev.ariadne.sim.effects.Disturbance;
 import dev.ariadne.sim.effects.Operation;
 import dev.ariadne.sim.effects.Operation.Attempt;
@@ -138,7 +139,7 @@ final class LoadService implements Service {
         } catch (AssertionError e) {
             boolean counts = SimThread.simulate(() -> countsAssertion.test(operation));
             if (counts && load.isTestAssertion(e)) {
-                RunningProcess.assertionFailed(e);
+                OperationFailures.assertionFailed(e);
             }
             return Optional.of(e.toString());
         } catch (Exception e) {

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.workload.http;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.OperationFailures;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.thread.SimThread;
@@ -123,7 +123,7 @@ final class FinalRequests {
             }
         } catch (AssertionError e) {
             hasFailed = true;
-            RunningProcess.assertionFailed(e);
+            OperationFailures.assertionFailed(e);
         } finally {
             isRunning = false;
         }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload.load;
 
 import dev.ariadne.sim.check.Gap;
+import dev.ariadne.sim.check.OperationFailures;
 import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
@@ -162,7 +163,7 @@ public final class Load {
     /** Runs the setup, and starts the threads. This is the code of the machine, which runs again after each crash. */
     public void runOnMachine() throws Exception {
         SimThread.simulate(() -> {
-            RunningProcess.declare(settings::expects);
+            OperationFailures.declare(settings::expects);
             workers.stream()
                     .map(worker -> worker.retriedId)
                     .filter(Objects::nonNull)
@@ -372,7 +373,7 @@ public final class Load {
         } catch (AssertionError e) {
             isTestAssertion = opened.isTestAssertion(e);
             if (isTestAssertion) {
-                RunningProcess.assertionFailed(e);
+                OperationFailures.assertionFailed(e);
             }
             thrown = e;
         }
@@ -416,6 +417,6 @@ public final class Load {
     /** Checks an exception for programming errors, unless the test expects it. Returns whether it is an ordinary failure that the test does not expect. */
     private boolean check(Throwable thrown) {
         boolean isExpected = SimThread.simulate(() -> settings.expects(thrown));
-        return RunningProcess.checkFailure(thrown, isExpected) && !isExpected;
+        return OperationFailures.check(thrown, isExpected) && !isExpected;
     }
 }

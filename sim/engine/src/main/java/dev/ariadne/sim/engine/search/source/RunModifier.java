@@ -2,6 +2,7 @@ package dev.ariadne.sim.engine.search.source;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunSource;
@@ -9,7 +10,6 @@ import dev.ariadne.sim.engine.search.source.VariedRuns.Share;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.check.RaceCheck;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.ariadne.sim.postgres.common;
 
 import dev.ariadne.sim.engine.cause.CallSites;
 import dev.ariadne.sim.engine.cause.CallSites.Call;
-import dev.ariadne.sim.observe.CommitLog;
 import dev.ariadne.sim.linux.net.ClientConnection;
+import dev.ariadne.sim.observe.CommitLog;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;
