@@ -44,7 +44,10 @@ public final class ThreadClock implements RaceHooks.Listener {
     /** @param structure is empty unless the call may change the structure of a collection */
     private record Call(Shadow collection, Shadow.Variable variable, Shadow.Access start, OptionalLong structure) {}
 
-    /** Supplies the clock of each new thread, or null if the run has no detector. */
+    /**
+     * Supplies the clock of each new thread, or null if the run has no detector. A lambda of this type would load the hooks before the agent is
+     * installed.
+     */
     public interface Source {
         @Nullable
         ThreadClock clockFor(Object process, String thread, boolean runsTestCode);

@@ -67,7 +67,7 @@ public final class Schedule {
     private long longestFileHoldNanos;
     private boolean hasConcurrentOwnCode;
     private @Nullable ClockListener clockListener;
-    private ThreadClock.Source clocks = (process, thread, runsTestCode) -> null;
+    private ThreadClock.@Nullable Source clocks;
 
     public Schedule(World world, Scheduling scheduling) {
         this.world = world;
@@ -171,8 +171,8 @@ public final class Schedule {
         clocks = source;
     }
 
-    public ThreadClock.Source clocks() {
-        return clocks;
+    public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
+        return clocks == null ? null : clocks.clockFor(process, thread, runsTestCode);
     }
 
     /** Returns whether threads must report their steps inside the JDK's classes. */

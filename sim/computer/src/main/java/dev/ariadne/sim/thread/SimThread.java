@@ -81,7 +81,7 @@ public final class SimThread extends ProcessGuest {
         observer = threads.activities().observe(this);
         listener = observer == null ? null : new TraceListener(this, observer);
         draws = threads.host.draws("thread.draws." + number);
-        clock = threads.schedule.clocks().clockFor(threads.process, thread.getName(), threads.owner.runsTestCode());
+        clock = threads.schedule.clockFor(threads.process, thread.getName(), threads.owner.runsTestCode());
         races = clock;
         execution = new Execution(this);
         computation = new Computation(this, threads);

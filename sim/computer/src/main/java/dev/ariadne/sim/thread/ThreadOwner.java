@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ForkJoinPool;
@@ -58,81 +57,58 @@ public interface ThreadOwner {
     void refuse(String call);
 
     /** See {@link Guest#refuse(String, String)}. */
-    default void refuse(String call, String remedy) {
-        refuse(call);
-    }
+    void refuse(String call, String remedy);
 
     /** See {@link Guest#notChecked}. */
-    default void notChecked(String text) {}
+    void notChecked(String text);
 
     /** See {@link SimThread#reportDenial}. */
-    default void denied(Denial denial, String program) {}
+    void denied(Denial denial, String program);
 
     /** See {@link Guest#systemLoader}. */
-    default ClassLoader systemLoader() {
-        return ClassLoader.getSystemClassLoader();
-    }
+    ClassLoader systemLoader();
 
     /** See {@link Guest#captured}. */
-    default void captured(SimThread thread, Throwable thrown) {}
+    void captured(SimThread thread, Throwable thrown);
 
     ThreadListener listener();
 
     /** See {@link Guest#retrieved}. */
-    default void retrieved(Throwable thrown) {}
+    void retrieved(Throwable thrown);
 
     /** See {@link Guest#mainGroup}. */
-    default ThreadGroup mainGroup() {
-        return Objects.requireNonNull(Thread.currentThread().getThreadGroup());
-    }
+    ThreadGroup mainGroup();
 
     /** See {@link Guest#command}. */
-    default List<String> command() {
-        return List.of(name());
-    }
+    List<String> command();
 
     /** See {@link Guest#allowedNativeCode}. */
-    default List<String> allowedNativeCode() {
-        return List.of();
-    }
+    List<String> allowedNativeCode();
 
     /** See {@link Guest#startEpochMillis}. */
-    default long startEpochMillis() {
-        return 0;
-    }
+    long startEpochMillis();
 
     /** Returns whether a class, given by name, belongs to the user's code and not to a library or the JDK. */
-    default boolean isUserClass(String name) {
-        return false;
-    }
+    boolean isUserClass(String name);
 
     /** Returns the record of all steps, including those at which no fault can begin, or null if there is none. */
-    default @Nullable Steps allSteps() {
-        return null;
-    }
+    @Nullable
+    Steps allSteps();
 
     /** Returns false for a process that was started from a main class. */
-    default boolean runsTestCode() {
-        return true;
-    }
+    boolean runsTestCode();
 
     /** Returns false for a program that Ariadne supplies, such as a database. */
-    default boolean isUnderTest() {
-        return true;
-    }
+    boolean isUnderTest();
 
     /** Returns a checksum of the file of a class, or 0 if the class has no file. */
-    default long checksumOf(String className) {
-        return 0;
-    }
+    long checksumOf(String className);
 
     /** Is called in a traced run when a thread has created a buffered stream or writer. */
-    default void bufferCreated(Object stream, Supplier<Origin> origin) {}
+    void bufferCreated(Object stream, Supplier<Origin> origin);
 
     /** Returns the file of a class if it is one of the user's classes. */
-    default Optional<byte[]> userClassFile(String className) {
-        return Optional.empty();
-    }
+    Optional<byte[]> userClassFile(String className);
 
     NetCalls net();
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a run has the detector, and which of its races are harmful. */
 @Internal
-public final class RaceCheck {
+public final class RaceCheck implements ThreadClock.Source {
     /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
     public static final int ONE_IN = 5;
 
@@ -56,6 +56,7 @@ public final class RaceCheck {
     }
 
     /** Returns the clock of a new thread, or null if the run has no detector. The first thread decides, because the detector must see all threads. */
+    @Override
     public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
         if (!hasThreads
                 && alarms.settings.isAllowed(GenericCheck.DATA_RACE)

@@ -168,7 +168,7 @@ public final class Simulator {
         schedule = new Schedule(world, spec.scheduling());
         schedule.endPlanAt(spec.generatesFrom());
         races = new RaceCheck(alarms, spec.hasRaceDetector());
-        schedule.useClocks(races::clockFor);
+        schedule.useClocks(races);
         schedule.onInitializer(progress::renewTimeLimit);
         if (spec.searchesDataRaces()) {
             schedule.searchDataRaces();
