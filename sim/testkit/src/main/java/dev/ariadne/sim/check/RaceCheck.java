@@ -33,6 +33,7 @@ public final class RaceCheck implements ThreadClock.Source {
     private boolean hasStoppedEarly;
 
     /** @param isHarmful whether the program, and not its test, uses an object of the JDK in a way that can break it */
+    @Internal
     public record Listed(Race race, boolean isHarmful) {
         /** Returns the more informative of two races on the same data. */
         public Listed orBetter(Listed other) {
