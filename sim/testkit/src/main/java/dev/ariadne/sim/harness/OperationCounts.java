@@ -29,7 +29,7 @@ public record OperationCounts(long requests, long completed, long failed, Record
         return counts;
     }
 
-    /** Returns the result of {@link Sim#operationCounts}. */
+    /** Returns the result of {@link Simulator#operationCounts}. */
     public SortedMap<String, Long> all() {
         SortedMap<String, Long> counts = byName("operations");
         counts.put("recorded operations", recorded.invoked());
