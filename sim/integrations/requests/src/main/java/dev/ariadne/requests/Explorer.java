@@ -2,8 +2,8 @@ package dev.ariadne.requests;
 
 import dev.ariadne.requests.Bench.Care;
 import dev.ariadne.requests.Bench.Result;
-import dev.ariadne.sim.effects.SerialOutcomes;
-import dev.ariadne.sim.effects.SerialOutcomes.Circumstances;
+import dev.ariadne.sim.effects.compare.SerialOutcomes;
+import dev.ariadne.sim.effects.compare.SerialOutcomes.Circumstances;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;

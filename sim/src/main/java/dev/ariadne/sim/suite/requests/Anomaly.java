@@ -1,7 +1,7 @@
 package dev.ariadne.sim.suite.requests;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
+import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.observe.WrongData;
 import java.util.Collections;

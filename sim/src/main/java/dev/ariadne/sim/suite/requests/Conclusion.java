@@ -1,6 +1,6 @@
 package dev.ariadne.sim.suite.requests;
 
-import dev.ariadne.sim.effects.ColumnMask;
+import dev.ariadne.sim.effects.compare.ColumnMask;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
-import dev.ariadne.sim.effects.ColumnMask;
+import dev.ariadne.sim.effects.compare.ColumnMask;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.suite.requests.Conclusion.Comparison;

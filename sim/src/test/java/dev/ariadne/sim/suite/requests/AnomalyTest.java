@@ -3,8 +3,8 @@ package dev.ariadne.sim.suite.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.Difference;
-import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
+import dev.ariadne.sim.effects.compare.Difference;
+import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.observe.WrongData;
 import java.util.List;
 import org.junit.jupiter.api.Test;

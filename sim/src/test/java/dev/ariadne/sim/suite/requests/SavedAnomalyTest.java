@@ -3,9 +3,9 @@ package dev.ariadne.sim.suite.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.ColumnMask;
-import dev.ariadne.sim.effects.Difference;
-import dev.ariadne.sim.effects.SerialOutcomes.Mismatch;
+import dev.ariadne.sim.effects.compare.ColumnMask;
+import dev.ariadne.sim.effects.compare.Difference;
+import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;

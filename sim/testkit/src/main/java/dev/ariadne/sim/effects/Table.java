@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 public final class Table {
     private final String name;
     private final List<Map<String, String>> rows;
-    final Kind kind;
+
+    @Internal
+    public final Kind kind;
+
     private final List<String> key;
     private final Map<String, String> references;
-    final List<ForeignKey> foreignKeys;
-    final Origin origin;
+    private final List<ForeignKey> foreignKeys;
+
+    @Internal
+    public final Origin origin;
 
     /** A foreign key of any kind. Its columns contain the values of the target columns in a table of the same store. */
     @Internal
@@ -33,7 +38,8 @@ public final class Table {
         FURTHER_DATABASE
     }
 
-    enum Kind {
+    @Internal
+    public enum Kind {
         ROWS,
         MESSAGES,
         REQUESTS

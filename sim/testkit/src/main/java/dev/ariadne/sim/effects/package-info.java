@@ -1,22 +1,6 @@
 /**
- * The check of effects: the rows, the accepted statuses and the final reads must equal those of some serial order without faults.
- *
- * <ol>
- *   <li>{@code Observer} reads the stores. A row is <em>shared</em> if it existed before the load. Any other row is <em>owned</em> by the operation
- *       whose ID it contains or to whose rows it is linked, or else it has no owner. Only the data decides that, because a response can be lost.
- *   <li>{@code Learner} sends the {@code Orders} in a run without faults, at several paces and around a restart. Each execution is a {@code Trial}.
- *   <li>{@code Masks} hides the parts of values that differ between the trials of one order. {@code Specification} holds the result.
- *   <li>{@code Comparison} finds, for each operation of a run, the trials that its responses permit and whose rows it has. An operation ends at its
- *       first failed request or at its race, so few orders suffice, and no later request can erase the evidence.
- *   <li>{@code CommonData} checks that one such trial for each operation adds up to the changes of the shared rows and to the rows without an owner.
- *   <li>{@code ClientView} compares the responses and the final reads of each operation with those of the trials that have its rows. {@code
- *       ResponseLearner} records them after all other learning.
- * </ol>
- *
- * <p>A second run with the same requests could not replace the trials, because it cannot know whether a failed request took effect. "Exactly once"
- * is not a suitable rule either, because many correct services record each attempt. A run without faults never shows the data that error handlers write, so
- * such data is a {@code Deviation}. {@code Visibility} reports it as wrong if a response, a stub or a topic shows it, and otherwise as not compared.
- * The frozen words of {@code Vocabulary} can only soften a failure.
+ * The check of effects: the rows, the accepted statuses and the final reads must equal those of some serial order without faults. This package has the
+ * types with which a test supplies data. Its subpackages read the {@code rows}, {@code compare} them, and {@code learn} the effects of a script.
  */
 @NullMarked
 package dev.ariadne.sim.effects;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.check.Violation;
-import dev.ariadne.sim.effects.Learned;
+import dev.ariadne.sim.effects.compare.Learned;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.workload.load.EffectsReference;
 import dev.ariadne.sim.workload.load.Reference;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.effects.Learned;
+import dev.ariadne.sim.effects.compare.Learned;
 import dev.ariadne.sim.machine.RealInput;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.ariadne.sim.harness;
 import com.google.common.math.LongMath;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.effects.DataStore;
-import dev.ariadne.sim.effects.EffectsCheck;
+import dev.ariadne.sim.effects.compare.EffectsCheck;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.FaultHistory;

@@ -3,7 +3,8 @@ package dev.ariadne.sim.engine.batch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import dev.ariadne.sim.effects.Learned;
+import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.effects.compare.Learned;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Options;
@@ -37,9 +38,8 @@ import java.util.zip.GZIPOutputStream;
  * {@linkplain TestChecksums test}. The file is only a cache: its key also covers Ariadne's own classes, so no other version reads the effects.
  */
 final class EffectsFiles implements SavedEffects {
-    private static final ObjectInputFilter CLASSES =
-            ObjectInputFilter.Config.createFilter(Learned.class.getPackageName() + ".*;"
-                    + ImmutableList.class.getPackageName() + ".*;java.lang.*;java.math.*;java.time.*;java.util.*;!*");
+    private static final ObjectInputFilter CLASSES = ObjectInputFilter.Config.createFilter(Table.class.getPackageName()
+            + ".**;" + ImmutableList.class.getPackageName() + ".*;java.lang.*;java.math.*;java.time.*;java.util.*;!*");
 
     private static final String FIRST_RUN = "first run";
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import dev.ariadne.sim.effects.EffectsSummary;
-import dev.ariadne.sim.effects.EffectsSummary.Changes;
+import dev.ariadne.sim.effects.compare.EffectsSummary;
+import dev.ariadne.sim.effects.compare.EffectsSummary.Changes;
 import dev.ariadne.sim.observe.RowChange;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.ariadne.sim.workload.checks;
 
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.OperationFailures;
-import dev.ariadne.sim.effects.Disturbance;
-import dev.ariadne.sim.effects.Operation;
-import dev.ariadne.sim.effects.Operation.Attempt;
-import dev.ariadne.sim.effects.Orders;
-import dev.ariadne.sim.effects.Request;
-import dev.ariadne.sim.effects.Service;
+import dev.ariadne.sim.effects.rows.Disturbance;
+import dev.ariadne.sim.effects.rows.Operation;
+import dev.ariadne.sim.effects.rows.Operation.Attempt;
+import dev.ariadne.sim.effects.rows.Orders;
+import dev.ariadne.sim.effects.rows.Request;
+import dev.ariadne.sim.effects.rows.Service;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.workload.checks;
 
-import dev.ariadne.sim.effects.Operation;
-import dev.ariadne.sim.effects.Orders;
+import dev.ariadne.sim.effects.rows.Operation;
+import dev.ariadne.sim.effects.rows.Orders;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.thread.SimThread;

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.workload.checks;
 
-import dev.ariadne.sim.effects.Operation;
-import dev.ariadne.sim.effects.Operation.Attempt;
-import dev.ariadne.sim.effects.Operation.Outcome;
-import dev.ariadne.sim.effects.Request;
+import dev.ariadne.sim.effects.rows.Operation;
+import dev.ariadne.sim.effects.rows.Operation.Attempt;
+import dev.ariadne.sim.effects.rows.Operation.Outcome;
+import dev.ariadne.sim.effects.rows.Request;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.List;
 import java.util.Map;

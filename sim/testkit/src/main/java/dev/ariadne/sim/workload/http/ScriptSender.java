@@ -2,11 +2,11 @@ package dev.ariadne.sim.workload.http;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Sets;
-import dev.ariadne.sim.effects.Operation;
-import dev.ariadne.sim.effects.Operation.Attempt;
-import dev.ariadne.sim.effects.Operation.Outcome;
-import dev.ariadne.sim.effects.Orders;
-import dev.ariadne.sim.effects.Request;
+import dev.ariadne.sim.effects.rows.Operation;
+import dev.ariadne.sim.effects.rows.Operation.Attempt;
+import dev.ariadne.sim.effects.rows.Operation.Outcome;
+import dev.ariadne.sim.effects.rows.Orders;
+import dev.ariadne.sim.effects.rows.Request;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.checks.RequestSender;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.workload.load;
 
-import dev.ariadne.sim.effects.Learned;
+import dev.ariadne.sim.effects.compare.Learned;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -2,7 +2,7 @@ package dev.ariadne.sim.workload.load;
 
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.effects.DataStore;
-import dev.ariadne.sim.effects.EffectsCheck;
+import dev.ariadne.sim.effects.compare.EffectsCheck;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Knob;

@@ -1,0 +1,398 @@
+package dev.ariadne.sim.effects.compare;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import com.google.common.collect.SetMultimap;
+import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.effects.rows.Column;
+import dev.ariadne.sim.effects.rows.Counts;
+import dev.ariadne.sim.effects.rows.ForeignKeys;
+import dev.ariadne.sim.effects.rows.Row;
+import dev.ariadne.sim.effects.rows.StoredRow;
+import dev.ariadne.sim.effects.rows.Vocabulary;
+import dev.ariadne.sim.observe.WrongData;
+import dev.ariadne.sim.thread.SimThread;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the rule of the check of effects to requests that can be repeated from the same rows. All changes then belong to those requests, so no row
+ * needs an owner. The comparison takes no simulated time.
+ */
+public final class SerialOutcomes {
+    /** The name of the order that leaves the rows unchanged. */
+    public static final String NO_REQUEST = "no request";
+
+    /** The name of the order with only the first request. */
+    public static final String A_ALONE = "A alone";
+
+    private static final int DIFFERENCES_SHOWN = 12;
+
+    private final List<Table> start;
+    private final Schema schema;
+
+    /** The changes of each sample of each order. A changed row counts negatively with its old values, and positively with its new ones. */
+    private final Map<String, List<Counts>> samples = new LinkedHashMap<>();
+
+    /** The changes of one request that is sent three times. They must not hide a column, because no experiment is compared with them. */
+    private final List<Counts> repetitions = new ArrayList<>();
+
+    /** The changes of the compared experiments. */
+    private final Set<Counts> experiments = new LinkedHashSet<>();
+
+    /** The lowest detail with which each masked column has been compared. */
+    private final Map<Column, Integer> lowestDetails = new LinkedHashMap<>();
+
+    /** The most rows that violate a declared foreign key after any serial order. They are counted only on H2. */
+    private long mostSerialOrphans;
+
+    /** Null until a comparison needs the masks of the current samples. */
+    private @Nullable Masks masks;
+
+    /**
+     * The differences between the database of a test and that of production.
+     *
+     * @param isOfH2 H2 does not lock the parent of a new row, so a race can violate a foreign key there
+     * @param isGenerated a generated schema often lacks unique constraints
+     */
+    public record Schema(boolean isOfH2, boolean isGenerated) {}
+
+    /**
+     * Rows that equal those of no serial order.
+     *
+     * @param columns the columns that have wrong values, each with its current mask
+     * @param excuse says why a correct service can leave these rows, so that they count as not compared; null for wrong data
+     */
+    public record Mismatch(
+            Difference difference,
+            List<ColumnMask> columns,
+            @Nullable String excuse) {}
+
+    /**
+     * The facts about an experiment that can excuse its rows.
+     *
+     * @param statements the SQL of the first request, which suggests the purpose of a table and the columns of a missing constraint
+     * @param ordersIfRejected the orders that are permitted if a request with an unusual response was rejected, despite its status
+     * @param hasIgnoredFailure whether the service has acknowledged a request although one of its statements failed
+     */
+    public record Circumstances(List<String> statements, List<String> ordersIfRejected, boolean hasIgnoredFailure) {
+        public Circumstances(List<String> statements) {
+            this(statements, List.of(), false);
+        }
+    }
+
+    private record Candidate(String order, Counts expected, RowDiff diff) {}
+
+    /** @param start every later list must have the same tables in the same order */
+    public SerialOutcomes(List<Table> start, Schema schema) {
+        this.start = start;
+        this.schema = schema;
+    }
+
+    /** Adds the rows that a serial order has left. Each order needs two samples, so that its generated values differ. */
+    public void learn(String order, List<Table> end) {
+        SimThread.simulate(() -> {
+            samples.computeIfAbsent(order, any -> new ArrayList<>()).add(changesOf(end));
+            masks = null;
+            if (schema.isOfH2) {
+                mostSerialOrphans = Math.max(mostSerialOrphans, countOrphans(end));
+            }
+        });
+    }
+
+    /** Adds the rows that the first request has left when it was sent three times. They identify a toggle. */
+    public void learnRepetition(List<Table> end) {
+        SimThread.simulate(() -> {
+            repetitions.add(changesOf(end));
+        });
+    }
+
+    /** Returns the tables whose compared values differ from the start. */
+    public Set<String> changedTables(List<Table> end) {
+        return SimThread.simulate(() -> changesOf(end).map(masks()::apply).tables());
+    }
+
+    /** Returns the tables that are not compared, because no mask makes the samples of an order agree. */
+    public Set<String> unstableTables() {
+        return SimThread.simulate(this::findUnstableTables);
+    }
+
+    /** Returns the masks that may have hidden a wrong value from a comparison. The mask of a generated key hides none. */
+    public List<ColumnMask> lossyMasks() {
+        return SimThread.simulate(() -> {
+            List<Counts> replays = Stream.concat(samples.values().stream().flatMap(List::stream), experiments.stream())
+                    .toList();
+            return lowestDetails.entrySet().stream()
+                    .filter(entry -> !GeneratedKeys.fill(entry.getKey(), replays))
+                    .map(entry -> new ColumnMask(entry.getKey().place(), entry.getValue()))
+                    .toList();
+        });
+    }
+
+    /** Returns the difference from the closest of the permitted orders, or nothing if the rows are right. */
+    public Optional<Mismatch> compare(List<Table> end, List<String> permitted, Circumstances circumstances) {
+        return SimThread.simulate(() -> {
+            Set<String> unstable = findUnstableTables();
+            UnaryOperator<Counts> compared =
+                    changes -> changes.map(masks()::apply).filter(row -> !unstable.contains(row.table()));
+            Counts unmasked = changesOf(end);
+            experiments.add(unmasked);
+            Counts actual = compared.apply(unmasked);
+            if (actual.isEmpty() && permitted.contains(NO_REQUEST)) {
+                return Optional.empty();
+            }
+            // A partial write is easier to understand as the rows that it lacks, so the report never compares with the
+            // start.
+            Candidate closest = permitted.stream()
+                    .flatMap(order -> samplesOf(order)
+                            .map(compared)
+                            .map(expected -> new Candidate(order, expected, diff(expected, actual))))
+                    .min(Comparator.comparingInt(candidate -> candidate.diff.distance()))
+                    .orElseThrow();
+            if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
+                return Optional.empty();
+            }
+            Optional<String> excuse = excuseOfOrder(actual, permitted, circumstances.ordersIfRejected, compared)
+                    .or(() -> excuseOfTables(closest.diff, end, circumstances));
+            return Optional.of(
+                    new Mismatch(describe(closest), wrongColumnsOf(closest.expected, actual), excuse.orElse(null)));
+        });
+    }
+
+    /** Returns the columns in which each missing row differs from the most similar extra row of its table. */
+    private List<ColumnMask> wrongColumnsOf(Counts expected, Counts actual) {
+        List<Row> extra = actual.minus(expected).positive().rows().toList();
+        return expected.minus(actual)
+                .positive()
+                .rows()
+                .flatMap(missing -> extra.stream()
+                        .filter(row -> row.table().equals(missing.table()))
+                        .map(missing::differences)
+                        .min(Comparator.comparingInt(Set::size))
+                        .stream()
+                        .flatMap(Set::stream)
+                        .map(name -> new Column(missing.table(), name)))
+                .distinct()
+                .map(column -> new ColumnMask(column.place(), masks().detailOf(column)))
+                .toList();
+    }
+
+    private Stream<Counts> samplesOf(String order) {
+        return samples.getOrDefault(order, List.of()).stream();
+    }
+
+    /** Says why the rows may be right although they equal no permitted order, if there is a reason. */
+    private Optional<String> excuseOfOrder(
+            Counts actual, List<String> permitted, List<String> ordersIfRejected, UnaryOperator<Counts> compared) {
+        Predicate<Counts> isActual =
+                sample -> compared.apply(sample).minus(actual).isEmpty();
+        if (ordersIfRejected.stream().flatMap(this::samplesOf).anyMatch(isActual)) {
+            return Optional.of("the response of the request without an effect may report an error despite its status");
+        }
+        // Two racing toggles, such as two likes in Iced Latte, count as one. A lost addition also equals a single
+        // request, but a third addition does not restore that result.
+        if (samplesOf(A_ALONE).anyMatch(isActual) && repetitions.stream().anyMatch(isActual)) {
+            return Optional.of("a repetition undoes the request, and a double click may count once");
+        }
+        // Klaw derives its keys from the restored rows, so they do not vary between equal runs as other generated keys
+        // do.
+        if (permitted.stream()
+                .flatMap(this::samplesOf)
+                .anyMatch(sample -> isRenumbering(compared.apply(sample), actual))) {
+            return Optional.of("only the keys of new rows differ");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether rows differ only in new keys. Each column must keep its number of distinct values, or else a key has become a duplicate. */
+    private boolean isRenumbering(Counts expected, Counts actual) {
+        return expected.minus(actual).map(this::withoutNewKey).isEmpty()
+                && countValues(expected).equals(countValues(actual));
+    }
+
+    /** Counts the distinct values of each column in the new and the changed rows. */
+    private static Multiset<String> countValues(Counts changes) {
+        SetMultimap<String, String> values = LinkedHashMultimap.create();
+        changes.positive()
+                .rows()
+                .forEach(row -> row.cells().forEach((column, value) -> values.put(row.table() + "." + column, value)));
+        return values.keys();
+    }
+
+    /** Omits the numbers in a primary key that did not exist at the start, unless they refer to another row. */
+    private Row withoutNewKey(Row row) {
+        Table old = start.stream()
+                .filter(table -> table.name().equals(row.table()))
+                .findFirst()
+                .orElseThrow();
+        return row.withCells(column -> !old.key().contains(column)
+                || !StoredRow.IS_NUMBER.test(row.wholeValueOf(column))
+                || old.foreignKeys().stream().anyMatch(key -> key.columns().contains(column))
+                || old.rows().stream()
+                        .anyMatch(other -> row.wholeValueOf(column).equals(other.get(column))));
+    }
+
+    private Masks masks() {
+        if (masks == null) {
+            masks = new Masks()
+                    .learnFromRows(samples.values().stream()
+                            .map(group -> group.stream().map(Counts::positive).toList())
+                            .toList());
+            noteDetails(masks);
+        }
+        return masks;
+    }
+
+    private void noteDetails(Masks current) {
+        samples.values().stream()
+                .flatMap(List::stream)
+                .flatMap(Counts::rows)
+                .flatMap(row -> row.cells().keySet().stream().map(name -> new Column(row.table(), name)))
+                .distinct()
+                .filter(column -> current.detailOf(column) != ColumnMask.EXACT)
+                .forEach(column -> lowestDetails.merge(column, current.detailOf(column), Math::min));
+    }
+
+    private Set<String> findUnstableTables() {
+        Set<String> tables = new TreeSet<>();
+        for (List<Counts> group : samples.values()) {
+            group.forEach(sample ->
+                    tables.addAll(sample.minus(group.get(0)).map(masks()::apply).tables()));
+        }
+        return tables;
+    }
+
+    private Counts changesOf(List<Table> end) {
+        Counts changes = Counts.NONE;
+        for (int index = 0; index < start.size(); index++) {
+            Table table = end.get(index);
+            if (!table.equals(start.get(index))) {
+                Multiset<Map<String, String>> before =
+                        LinkedHashMultiset.create(start.get(index).rows());
+                Multiset<Map<String, String>> after = LinkedHashMultiset.create(table.rows());
+                changes = changes.plus(countsOf(table, Multisets.difference(after, before)))
+                        .minus(countsOf(table, Multisets.difference(before, after)));
+            }
+        }
+        return changes;
+    }
+
+    private static Counts countsOf(Table table, Multiset<Map<String, String>> rows) {
+        return Counts.of(rows.stream()
+                .map(row ->
+                        Row.whole(table.name(), new StoredRow(table.name(), table, row, any -> false, null).cells)));
+    }
+
+    /** Adds the old rows that either side has changed or deleted, so that both sides are rows that exist. */
+    private static RowDiff diff(Counts expected, Counts actual) {
+        Counts old =
+                expected.times(-1).combine(actual.times(-1), BigDecimal::max).positive();
+        return new RowDiff(expected.plus(old), actual.plus(old));
+    }
+
+    /** Counts the rows that violate a declared foreign key. */
+    private static long countOrphans(List<Table> tables) {
+        Map<String, Table> byName = new LinkedHashMap<>();
+        tables.forEach(table -> byName.put(table.name(), table));
+        ForeignKeys keys = new ForeignKeys(byName);
+        long orphans = 0;
+        for (Table table : tables) {
+            for (Map<String, String> row : table.rows()) {
+                Set<List<String>> resolved =
+                        keys.linksOf(table, row, ForeignKeys.Parent::table).keySet();
+                orphans += table.foreignKeys().stream()
+                        .filter(key -> row.keySet().containsAll(key.columns()) && !resolved.contains(key.columns()))
+                        .count();
+            }
+        }
+        return orphans;
+    }
+
+    /** Says why the tables of a difference may be right, if there is a reason. */
+    private Optional<String> excuseOfTables(RowDiff diff, List<Table> end, Circumstances circumstances) {
+        List<String> statements = circumstances.statements;
+        if (circumstances.hasIgnoredFailure
+                && diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED).isEmpty()
+                && diff.tables(RowDiff.Kind.MISSING).stream().allMatch(table -> isLog(table, statements))) {
+            return Optional.of("the service has ignored the failure, and a log may have gaps");
+        } else if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);
+        if (extra.stream().allMatch(table -> isLog(table, statements))) {
+            return Optional.of("a log may record each attempt");
+        } else if (!schema.isGenerated) {
+            return Optional.empty();
+        }
+        List<MissingConstraint> constraints = new ArrayList<>();
+        for (int index = 0; index < start.size(); index++) {
+            Table table = end.get(index);
+            if (extra.contains(table.name()) && !isLog(table.name(), statements)) {
+                Counts old =
+                        countsOf(table, HashMultiset.create(start.get(index).rows()));
+                Counts actual = countsOf(table, LinkedHashMultiset.create(table.rows()));
+                Stream<Counts> legal = Stream.concat(
+                                Stream.of(Counts.NONE),
+                                samples.values().stream().flatMap(List::stream))
+                        .map(changes ->
+                                old.plus(changes.filter(row -> row.table().equals(table.name()))));
+                MissingConstraint.find(actual, actual.minus(old).positive(), legal.toList(), statements)
+                        .ifPresent(constraints::add);
+            }
+        }
+        return constraints.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the schema of this test is generated, and may lack the constraint "
+                        + MissingConstraint.describe(constraints));
+    }
+
+    /**
+     * Returns whether a table has the name of a log, and the request never updates its rows. The name is not enough, because hawkBit keeps the state
+     * of its deployments in {@code sp_action}.
+     */
+    private static boolean isLog(String table, List<String> statements) {
+        Pattern update = Pattern.compile(
+                "(?i)\\bupdate\\s+(\\S+\\.)?\\W?" + Pattern.quote(table.substring(table.lastIndexOf('.') + 1)) + "\\b");
+        return Vocabulary.isLog(table) && statements.stream().noneMatch(update.asPredicate());
+    }
+
+    private static Difference describe(Candidate closest) {
+        RowDiff diff = closest.diff;
+        List<String> introduction =
+                List.of("No serial order leaves these rows. The closest one is: " + closest.order + ".");
+
+        List<String> lines = new ArrayList<>(introduction);
+        diff.sideBySide("expected", "actual").stream()
+                .limit(1 + DIFFERENCES_SHOWN)
+                .forEach(lines::add);
+        if (diff.lines.size() > DIFFERENCES_SHOWN) {
+            lines.add("  and " + (diff.lines.size() - DIFFERENCES_SHOWN) + " more");
+        }
+
+        WrongData data = new WrongData(
+                String.join("\n", lines),
+                List.copyOf(diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),
+                List.copyOf(diff.tables(RowDiff.Kind.MISSING)),
+                List.of(),
+                List.of(),
+                0,
+                new WrongData.Parts(introduction, diff.changes(), List.of()));
+        return new Difference(0, diff.summary(), diff.evidence(), data);
+    }
+}
