@@ -8,7 +8,6 @@ import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Operation.Attempt;
 import dev.ariadne.sim.effects.rows.Snapshot;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
@@ -39,7 +38,7 @@ final class Excuses {
                 .owned()
                 .minus(specification.after(step, 1).owned())
                 .positive()
-                .filter(row -> Vocabulary.isLog(row.table()));
+                .filter(row -> OrderRules.isLog(row.table(), List.of()));
         return IntStream.range(1, sent.size())
                         .anyMatch(failed -> entry.times(failed).equals(surplus))
                 && snapshot.rowsOf(operation).stream()

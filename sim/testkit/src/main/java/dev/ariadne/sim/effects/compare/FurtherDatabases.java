@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects.compare;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.compare.Difference.Former;
@@ -12,13 +13,13 @@ import dev.ariadne.sim.effects.rows.Snapshot;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Compares the rows of each operation in the databases that a server has in addition to the test's own. Such a database may belong to another program,
@@ -53,10 +54,8 @@ public final class FurtherDatabases implements Serializable {
         masks.learnVaryingNames(groups);
         masks.learn(groups);
         for (TrialGroup group : groups) {
-            Counts first = group.first().owned().map(masks::apply);
-            group.trials()
-                    .forEach(twin -> irregular.addAll(
-                            twin.owned().map(masks::apply).minus(first).tables()));
+            irregular.addAll(OrderRules.varyingTables(
+                    Lists.transform(group.trials(), twin -> twin.owned().map(masks::apply))));
         }
     }
 
@@ -117,11 +116,11 @@ public final class FurtherDatabases implements Serializable {
                     .filter(effect -> effect.owned().equals(usual))
                     .toList();
             if (permitted.stream().allMatch(effect -> twins.containsKey(effect.trial()))) {
-                permitted.stream()
+                Stream<RowDiff> diffs = permitted.stream()
                         .map(effect -> compared(Objects.requireNonNull(twins.get(effect.trial())).rows, ofRun))
                         .distinct()
-                        .map(expected -> new RowDiff(expected, actual))
-                        .min(Comparator.comparingInt(RowDiff::distance))
+                        .map(expected -> new RowDiff(expected, actual));
+                OrderRules.closest(diffs, diff -> diff)
                         .filter(diff -> !diff.lines.isEmpty())
                         .ifPresent(diff -> cases.add(new Case(operation, diff)));
             }

@@ -115,7 +115,7 @@ public final class Masks implements Serializable {
         }
     }
 
-    public Masks copy() {
+    Masks copy() {
         Masks copy = new Masks();
         copy.byColumn.putAll(byColumn);
         copy.numbering.addAll(numbering);
@@ -124,7 +124,7 @@ public final class Masks implements Serializable {
     }
 
     /** Must precede {@link #learn}, which chooses the masks by name. */
-    void learnVaryingNames(List<TrialGroup> groups) {
+    public void learnVaryingNames(List<TrialGroup> groups) {
         varyingNames.learn(groups);
     }
 

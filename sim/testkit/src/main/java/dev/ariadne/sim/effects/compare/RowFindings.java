@@ -41,10 +41,10 @@ final class RowFindings {
 
         /** In a tie, the report shows the missing half of a request, and not the half that exists. */
         static Mismatch ofClosest(Operation operation, Stream<Counts> candidates, Counts actual) {
-            Counts closest = candidates
+            Stream<Counts> largestFirst = candidates
                     .distinct()
-                    .min(Comparator.comparingInt((Counts each) -> new RowDiff(each, actual).distance())
-                            .thenComparingLong(each -> -each.copies().count()))
+                    .sorted(Comparator.comparingLong(each -> -each.copies().count()));
+            Counts closest = OrderRules.closest(largestFirst, each -> new RowDiff(each, actual))
                     .orElseThrow();
             return new Mismatch(operation, closest, actual);
         }

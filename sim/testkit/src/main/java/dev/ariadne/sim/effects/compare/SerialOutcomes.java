@@ -3,6 +3,7 @@ package dev.ariadne.sim.effects.compare;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.SetMultimap;
@@ -12,7 +13,6 @@ import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.ForeignKeys;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.StoredRow;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.thread.SimThread;
 import java.math.BigDecimal;
@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -159,12 +158,11 @@ public final class SerialOutcomes {
             }
             // A partial write is easier to understand as the rows that it lacks, so the report never compares with the
             // start.
-            Candidate closest = permitted.stream()
+            Stream<Candidate> candidates = permitted.stream()
                     .flatMap(order -> samplesOf(order)
                             .map(compared)
-                            .map(expected -> new Candidate(order, expected, diff(expected, actual))))
-                    .min(Comparator.comparingInt(candidate -> candidate.diff.distance()))
-                    .orElseThrow();
+                            .map(expected -> new Candidate(order, expected, diff(expected, actual))));
+            Candidate closest = OrderRules.closest(candidates, Candidate::diff).orElseThrow();
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
@@ -272,8 +270,7 @@ public final class SerialOutcomes {
     private Set<String> findUnstableTables() {
         Set<String> tables = new TreeSet<>();
         for (List<Counts> group : samples.values()) {
-            group.forEach(sample ->
-                    tables.addAll(sample.minus(group.get(0)).map(masks()::apply).tables()));
+            tables.addAll(OrderRules.varyingTables(Lists.transform(group, sample -> sample.map(masks()::apply))));
         }
         return tables;
     }
@@ -329,13 +326,13 @@ public final class SerialOutcomes {
         List<String> statements = circumstances.statements;
         if (circumstances.hasIgnoredFailure
                 && diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED).isEmpty()
-                && diff.tables(RowDiff.Kind.MISSING).stream().allMatch(table -> isLog(table, statements))) {
+                && diff.tables(RowDiff.Kind.MISSING).stream().allMatch(table -> OrderRules.isLog(table, statements))) {
             return Optional.of("the service has ignored the failure, and a log may have gaps");
         } else if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
             return Optional.empty();
         }
         Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);
-        if (extra.stream().allMatch(table -> isLog(table, statements))) {
+        if (extra.stream().allMatch(table -> OrderRules.isLog(table, statements))) {
             return Optional.of("a log may record each attempt");
         } else if (!schema.isGenerated) {
             return Optional.empty();
@@ -343,7 +340,7 @@ public final class SerialOutcomes {
         List<MissingConstraint> constraints = new ArrayList<>();
         for (int index = 0; index < start.size(); index++) {
             Table table = end.get(index);
-            if (extra.contains(table.name()) && !isLog(table.name(), statements)) {
+            if (extra.contains(table.name()) && !OrderRules.isLog(table.name(), statements)) {
                 Counts old =
                         countsOf(table, HashMultiset.create(start.get(index).rows()));
                 Counts actual = countsOf(table, LinkedHashMultiset.create(table.rows()));
@@ -360,16 +357,6 @@ public final class SerialOutcomes {
                 ? Optional.empty()
                 : Optional.of("the schema of this test is generated, and may lack the constraint "
                         + MissingConstraint.describe(constraints));
-    }
-
-    /**
-     * Returns whether a table has the name of a log, and the request never updates its rows. The name is not enough, because hawkBit keeps the state
-     * of its deployments in {@code sp_action}.
-     */
-    private static boolean isLog(String table, List<String> statements) {
-        Pattern update = Pattern.compile(
-                "(?i)\\bupdate\\s+(\\S+\\.)?\\W?" + Pattern.quote(table.substring(table.lastIndexOf('.') + 1)) + "\\b");
-        return Vocabulary.isLog(table) && statements.stream().noneMatch(update.asPredicate());
     }
 
     private static Difference describe(Candidate closest) {

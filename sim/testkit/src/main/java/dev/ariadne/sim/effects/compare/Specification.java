@@ -60,7 +60,7 @@ public final class Specification {
      */
     public record Effect(
             Counts owned, Counts common, @Nullable Trial trial) {
-        Counts all() {
+        public Counts all() {
             return owned.plus(common);
         }
     }
@@ -69,6 +69,10 @@ public final class Specification {
     private record History(boolean isRace, List<Integer> prefix, List<Response> tail) {}
 
     private record Response(int step, Outcome outcome, String result) {}
+
+    public Specification(Settings settings, Learned learned) {
+        this(settings, learned, learned.masks.copy());
+    }
 
     public Specification(Settings settings, Learned learned, Masks masks) {
         this.settings = settings;

@@ -1,6 +1,6 @@
 /**
  * Compares a run with the serial orders that {@code Learned} contains, each execution of which is a {@code Trial}. {@code EffectsCheck} does that for a
- * script, and {@code SerialOutcomes} for the requests of an existing test.
+ * script, and {@code SerialOutcomes} for the requests of an existing test. Both apply the {@code OrderRules}.
  *
  * <ol>
  *   <li>{@code Masks} hides the parts of values that differ between the trials of one order. {@code Specification} holds the result.

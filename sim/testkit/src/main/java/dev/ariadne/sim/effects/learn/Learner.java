@@ -51,6 +51,7 @@ public final class Learner {
     private final Settings settings;
     private final Service service;
     private final Observer observer;
+    private final TrialAnalysis analysis;
 
     /** Whether the result serves only the races of the same run, which have neither a restart nor many operations. */
     private final boolean isForRaces;
@@ -71,6 +72,7 @@ public final class Learner {
         this.settings = settings;
         this.service = service;
         observer = new Observer(settings, service);
+        analysis = new TrialAnalysis(settings, learned);
     }
 
     /** @throws IllegalStateException with the remedy, if the effects cannot be learned */
@@ -87,7 +89,7 @@ public final class Learner {
         Learner learner = new Learner(settings, service, /* isForRaces= */ true);
         Learned learned = learner.learn();
         learner.idle(learned.commonWait);
-        Specification specification = new Specification(settings, learned, learned.masks.copy());
+        Specification specification = new Specification(settings, learned);
         return new EffectsCheck(specification, service, learner.observer, learner.lastPriming, learner.common);
     }
 
@@ -100,16 +102,15 @@ public final class Learner {
             learned.commonWait = learned.commonWait.multipliedBy(4).plusSeconds(1);
             if (learned.commonWait.compareTo(settings.recoveryLimit().multipliedBy(4)) > 0
                     || service.events() > REPETITION_EVENTS_MAX) {
-                throw Learned.impossible(
-                        settings,
+                throw analysis.impossible(
                         latePlaces().isEmpty() ? changedByRequests : latePlaces(),
                         "changes long after the requests, so no change can be attributed to its request. Put {id} into its rows");
             }
         }
         learned.further.learn(learned.trials, observer);
         lastPriming = observer.prime(); // fails if the trials have used up a stock
-        learned.complete(settings, changedMeanwhile);
-        new ResponseLearner(new Specification(settings, learned, learned.masks.copy()), service, observer).learn();
+        analysis.complete(changedMeanwhile);
+        new ResponseLearner(new Specification(settings, learned), service, observer).learn();
         if (!isForRaces
                 && learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
             checkLongSeries();
@@ -170,7 +171,7 @@ public final class Learner {
         learned.commonWait = WAIT_MIN;
         lastChanges.forEach((place, time) -> {
             if (time.equals(learned.watched)) {
-                learned.skipped.put(place, Learned.IN_BACKGROUND);
+                learned.skipped.put(place, TrialAnalysis.IN_BACKGROUND);
                 changedByRequests.remove(place);
             } else {
                 changedByRequests.add(place);
@@ -338,17 +339,16 @@ public final class Learner {
             series.add(next);
         }
         service.idle(learned.watched);
-        Specification specification = new Specification(settings, learned, learned.masks.copy());
+        Specification specification = new Specification(settings, learned);
         Comparison comparison = new Comparison(specification, series, observer.snapshot(), common, Disturbance.NONE);
         comparison
                 .excessOfBookkeeping
                 .filter(Row::isNumber)
                 .places()
-                .forEach(place -> learned.skipped.put(place, Learned.IRREGULAR));
+                .forEach(place -> learned.skipped.put(place, TrialAnalysis.IRREGULAR));
         Set<String> wrong = comparison.excess.filter(Row::isNumber).places();
         if (!wrong.isEmpty()) {
-            throw Learned.impossible(
-                    settings,
+            throw analysis.impossible(
                     wrong,
                     "is not the sum of the requests' effects after " + series.size() + " operations. Raise its limit");
         }

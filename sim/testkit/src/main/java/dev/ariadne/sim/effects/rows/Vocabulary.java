@@ -61,10 +61,6 @@ public enum Vocabulary {
         return UPDATE_TIME.matcher(column).matches();
     }
 
-    public static boolean isLog(String table) {
-        return HISTORY.matches(table) || table.matches("(?i)(?!.*outbox).*events?");
-    }
-
     /** Ignores the outer names of a member of a JSON value. */
     public boolean matchesColumn(String column) {
         return matches(column.substring(column.lastIndexOf('/') + 1));
