@@ -1,5 +1,7 @@
 package dev.ariadne.kvstore.server;
 
+import com.google.common.collect.Multimap;
+import com.google.common.collect.TreeMultimap;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.KvOperation.Watch;
 import dev.ariadne.kvstore.command.KvReply;
@@ -43,6 +45,10 @@ final class WaitingWatches {
             Comparator.<Waiting>comparingLong(waiting -> waiting.deadline).thenComparing(BY_ARRIVAL));
     private final PrefixIndex<Waiting> byPrefix = new PrefixIndex<>();
 
+    /** Callers choose the IDs, so several watches can have the same ID. */
+    private final Multimap<RequestId, Waiting> byId = TreeMultimap.create(
+            Comparator.comparingLong(RequestId::client).thenComparingLong(RequestId::attempt), BY_ARRIVAL);
+
     /** The watches that have arrived since the last check. */
     private final Set<Waiting> unchecked = new LinkedHashSet<>();
 
@@ -64,6 +70,7 @@ final class WaitingWatches {
         Waiting waiting = new Waiting(arrivals++, id, watch, deadline, reply);
         byDeadline.add(waiting);
         byPrefix.add(watch.prefix(), waiting);
+        byId.put(id, waiting);
         unchecked.add(waiting);
     }
 
@@ -113,11 +120,10 @@ final class WaitingWatches {
 
     /** Ends the watch of a client that has disconnected. */
     void leave(RequestId id) {
-        endWithoutChanges(
-                byDeadline.stream().filter(waiting -> waiting.id.equals(id)).toList());
+        endWithoutChanges(byId.get(id));
     }
 
-    private void endWithoutChanges(List<Waiting> watches) {
+    private void endWithoutChanges(Collection<Waiting> watches) {
         for (Waiting waiting : inOrderOfArrival(watches)) {
             end(
                     waiting,
@@ -136,6 +142,7 @@ final class WaitingWatches {
     private void end(Waiting waiting, KvReply reply) {
         byDeadline.remove(waiting);
         byPrefix.remove(waiting.watch.prefix(), waiting);
+        byId.remove(waiting.id, waiting);
         unchecked.remove(waiting);
         answers.add(waiting.reply, reply);
     }

@@ -13,6 +13,7 @@ import dev.ariadne.raft.log.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class WaitingWatchesTest {
     private final ReplyQueue answers = new ReplyQueue();
@@ -67,6 +68,41 @@ class WaitingWatchesTest {
         watches.expire(100);
         answers.deliver();
         assertThat(Replies.result(replies)).isEqualTo(new Changes(List.of(), 5));
+        assertThat(watches.size()).isZero();
+    }
+
+    @Test
+    void disconnect_ends_only_the_waiting_watches_with_its_id() {
+        RequestId shared = new RequestId(1, 1);
+        watches.add(shared, new Watch(Bytes.EMPTY, 1, 10, 100), 50, replies::add);
+        watches.add(shared, new Watch(Bytes.EMPTY, 2, 10, 100), 100, replies::add);
+        watches.add(new RequestId(1, 2), new Watch(Bytes.EMPTY, 3, 10, 100), 100, replies::add);
+        watches.add(new RequestId(2, 1), new Watch(Bytes.EMPTY, 4, 10, 100), 100, replies::add);
+        watches.add(shared, new Watch(Bytes.EMPTY, 5, 10, 100), 90, replies::add);
+        watches.expire(50);
+        watches.leave(shared);
+        watches.leave(shared);
+        answers.deliver();
+        assertThat(replies)
+                .containsExactly(
+                        new KvReply.Done(shared, new Changes(List.of(), 1)),
+                        new KvReply.Done(shared, new Changes(List.of(), 2)),
+                        new KvReply.Done(shared, new Changes(List.of(), 5)));
+        assertThat(watches.size()).isEqualTo(2);
+    }
+
+    /** This takes less than a second, whereas a scan of all watches for each disconnect takes minutes. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void disconnect_does_not_examine_the_other_watches() {
+        int count = 200_000;
+        Watch watch = new Watch(Bytes.EMPTY, 3, 10, 100);
+        for (int client = 0; client < count; client++) {
+            watches.add(new RequestId(client, 1), watch, 100, reply -> {});
+        }
+        for (int client = 0; client < count; client++) {
+            watches.leave(new RequestId(client, 1));
+        }
         assertThat(watches.size()).isZero();
     }
 
