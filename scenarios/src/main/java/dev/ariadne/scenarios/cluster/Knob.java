@@ -34,6 +34,8 @@ public enum Knob {
     SNAPSHOT_ENTRIES(60, 1, 1 << 30),
     /** Staggers snapshots: node n takes one every {@code SNAPSHOT_ENTRIES * (1 + (n - 1) * spread)} entries. */
     SNAPSHOT_SPREAD(0, 0, 100),
+    /** The size of the log up to which the interval between snapshots may grow with the state. With 0, the interval is fixed. */
+    LOG_GROWTH_BYTES(0, 0, 1 << 30),
     CATCH_UP_ENTRIES(10, 0, 1 << 30),
     CHUNK_BYTES(512, 1, 1 << 26),
     SEGMENT_BYTES(4_096, 1, 1 << 30),

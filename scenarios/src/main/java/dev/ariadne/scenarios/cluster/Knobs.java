@@ -84,33 +84,34 @@ public final class Knobs {
         return get(millis) * 1_000_000;
     }
 
-    /** Returns the number of entries that the node applies between two snapshots. */
+    /** Returns the number of entries that the node applies between two snapshots, unless the interval has grown. */
     public long snapshotEntries(int node) {
         return get(Knob.SNAPSHOT_ENTRIES) * (1 + (node - 1) * get(Knob.SNAPSHOT_SPREAD));
     }
 
     public RaftNodeConfig node(int node) {
         return new RaftNodeConfig(
-                nanos(Knob.TICK_MILLIS),
-                (int) get(Knob.ELECTION_TICKS),
-                (int) get(Knob.HEARTBEAT_TICKS),
-                get(Knob.PRE_VOTE) == 1,
-                get(Knob.CHECK_QUORUM) == 1,
-                readOption(),
-                (int) get(Knob.LEASE_DRIFT_TICKS),
-                get(Knob.FORWARD_PROPOSALS) == 1,
-                new Limits(
-                        get(Knob.MESSAGE_BYTES),
-                        (int) get(Knob.INFLIGHT_MESSAGES),
-                        Math.max(get(Knob.INFLIGHT_BYTES), get(Knob.MESSAGE_BYTES)),
-                        get(Knob.APPLY_BYTES),
-                        get(Knob.UNCOMMITTED_BYTES)),
-                snapshotEntries(node),
-                Long.MAX_VALUE,
-                get(Knob.CATCH_UP_ENTRIES),
-                (int) get(Knob.CHUNK_BYTES),
-                new WalOptions(get(Knob.SEGMENT_BYTES)),
-                DISK_TIMEOUT);
+                        nanos(Knob.TICK_MILLIS),
+                        (int) get(Knob.ELECTION_TICKS),
+                        (int) get(Knob.HEARTBEAT_TICKS),
+                        get(Knob.PRE_VOTE) == 1,
+                        get(Knob.CHECK_QUORUM) == 1,
+                        readOption(),
+                        (int) get(Knob.LEASE_DRIFT_TICKS),
+                        get(Knob.FORWARD_PROPOSALS) == 1,
+                        new Limits(
+                                get(Knob.MESSAGE_BYTES),
+                                (int) get(Knob.INFLIGHT_MESSAGES),
+                                Math.max(get(Knob.INFLIGHT_BYTES), get(Knob.MESSAGE_BYTES)),
+                                get(Knob.APPLY_BYTES),
+                                get(Knob.UNCOMMITTED_BYTES)),
+                        snapshotEntries(node),
+                        Long.MAX_VALUE,
+                        get(Knob.CATCH_UP_ENTRIES),
+                        (int) get(Knob.CHUNK_BYTES),
+                        new WalOptions(get(Knob.SEGMENT_BYTES)),
+                        DISK_TIMEOUT)
+                .withLogGrowthBytesMax(get(Knob.LOG_GROWTH_BYTES));
     }
 
     private ReadOption readOption() {

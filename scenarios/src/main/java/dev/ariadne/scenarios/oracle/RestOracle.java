@@ -21,6 +21,9 @@ import java.util.List;
  * </ul>
  */
 final class RestOracle {
+    /** Even an empty entry counts this much toward the limit of a growing interval between snapshots. */
+    private static final int ENTRY_HEAP_BYTES = 96;
+
     private final GlobalView view;
     private final boolean preVotes;
 
@@ -136,8 +139,9 @@ final class RestOracle {
                 snapshotIndex);
         long entries =
                 status.last().index() - (image == null ? 0 : image.snapshot().index());
+        long interval = Math.max(knobs.snapshotEntries(node), knobs.get(Knob.LOG_GROWTH_BYTES) / ENTRY_HEAP_BYTES);
         // A snapshot that became due within the last few entries may not be durable yet.
-        long entriesMax = knobs.snapshotEntries(node) + 4 * knobs.get(Knob.CLIENTS) + 16;
+        long entriesMax = interval + 4 * knobs.get(Knob.CLIENTS) + 16;
         view.require(
                 entries <= entriesMax,
                 "Resources",

@@ -42,7 +42,9 @@ public enum StepScenario implements PlanSource {
     @Override
     public Plan plan(long seed) {
         Draws draws = Draws.of(seed, "steps.knobs");
-        SortedMap<String, String> knobs = limits(protocol(draws), draws).toText();
+        SortedMap<String, String> knobs = limits(protocol(draws), draws)
+                .with(Knob.LOG_GROWTH_BYTES, logGrowthBytes(seed))
+                .toText();
         knobs.put(StepSettings.RANDOM_STEPS, Integer.toString(400 + draws.nextInt(2_200)));
         knobs.put(StepSettings.SHUFFLE, Long.toString(oneOf(draws, 0, 1, 1, 1)));
         knobs.put(StepSettings.REORDER_PERCENT, Long.toString(oneOf(draws, 0, 10, 50, 100)));
@@ -93,6 +95,12 @@ public enum StepScenario implements PlanSource {
                 .with(Knob.SEGMENT_BYTES, 256L << draws.nextInt(6))
                 .with(Knob.SESSIONS, oneOf(draws, 2, 16, 16, 16))
                 .with(Knob.WAITING, 2L << draws.nextInt(5));
+    }
+
+    /** In a quarter of the seeds, the interval between snapshots grows. Small states reach only the lower limit. */
+    private static long logGrowthBytes(long seed) {
+        Draws draws = Draws.of(seed, "steps.log-growth");
+        return draws.nextInt(4) == 0 ? oneOf(draws, 512, 8_192) : 0;
     }
 
     private static long oneOf(Draws draws, long... values) {

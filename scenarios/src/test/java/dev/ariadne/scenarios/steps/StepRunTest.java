@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +88,36 @@ class StepRunTest {
 
         assertThat(roles(plan)).contains("LEADER in term 2 under 1");
         assertThat(roles(plan.withOperations(hurried))).doesNotContain("LEADER in term 2 under 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"steps, at 1 client=0 put %s v%d", "steps-replica, at 1 submit %s %d"})
+    void follower_catches_up_while_the_interval_between_snapshots_grows(String scenario, String write) {
+        List<String> moves = new ArrayList<>(List.of("time out 1", "prevent restart of 3", "crash 3 by power-loss"));
+        for (int key = 1; key <= 40; key++) {
+            moves.add(write.formatted("k".repeat(500) + key, key));
+        }
+        Plan fixed = plan(scenario, moves.toArray(String[]::new))
+                .withKnob("snapshot-entries", "2")
+                .withKnob("catch-up-entries", "0");
+        Plan growing = fixed.withKnob("log-growth-bytes", "8192");
+
+        assertThat(snapshotsUntilCaughtUp(growing)).isBetween(3L, snapshotsUntilCaughtUp(fixed) / 2);
+    }
+
+    /** Runs a plan in which a follower needs a snapshot, and returns the number of indexes at which a node took one. */
+    private static long snapshotsUntilCaughtUp(Plan plan) {
+        List<String> lines = new ArrayList<>();
+        StepRun run = StepRun.of(plan, new Trace(lines::add));
+
+        assertThat(run.violation()).isNull();
+        assertThat(run.counts().get(Count.SNAPSHOTS_INSTALLED)).isPositive();
+        return Pattern.compile("snapshot-\\p{XDigit}{16}")
+                .matcher(String.join("\n", lines))
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .count();
     }
 
     @Test
