@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.sim.engine.run.Plans;
 import dev.ariadne.sim.engine.run.ProgressLine;

@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import java.io.PrintWriter;
 import java.io.Writer;

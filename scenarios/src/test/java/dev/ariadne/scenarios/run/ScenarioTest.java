@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.production.RequestCoverage;

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.production.RequestCoverage;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.lab.corpus;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.corpus.FeatureTable.Kind;
+import dev.ariadne.scenarios.run.SeedCorpus;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +103,7 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
         });
         progress.clear();
         SeedCorpus corpus = survey.corpus();
-        corpus.replace(pool, file);
+        corpus.replace(file, pool.other().turn());
         out().printf(Locale.ROOT, ROW, "reached by", "all seeds", "corpus", "first seeds");
         printReach("goals", survey.reach(Kind.GOAL));
         printReach("protocol features", survey.reach(Kind.PROTOCOL));

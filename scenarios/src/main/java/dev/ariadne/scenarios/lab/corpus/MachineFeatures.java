@@ -5,6 +5,7 @@ import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Feature;
 import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.SeedCorpus;
 import dev.ariadne.scenarios.run.TestedSystem;
 import dev.ariadne.sim.nemesis.Plan;
 import java.util.ArrayList;

@@ -24,8 +24,8 @@ enum Pool {
         this.rounds = rounds;
     }
 
-    static Pool of(PlanSource scenario) {
-        return scenario instanceof Scenario || scenario instanceof StepScenario ? EVENTS : MACHINES;
+    Pool other() {
+        return this == EVENTS ? MACHINES : EVENTS;
     }
 
     /** Returns the scenarios that get a seed in one turn of a survey. Their order is that of the corpus file. */

@@ -10,6 +10,7 @@ import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.SeedCorpus;
 import dev.ariadne.sim.loading.OutcomeCounters;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
@@ -51,7 +52,7 @@ public final class SeedObserver implements BiFunction<String, Long, Observation>
             Thread.currentThread().setContextClassLoader(context);
         }
         String failure = run.violation() == null ? null : Reproduction.of(run);
-        if (Pool.of(scenario) == Pool.MACHINES) {
+        if (SeedCorpus.runsOnMachines(scenario)) {
             Map<Feature, Integer> features = goals(run);
             features.putAll(MachineFeatures.choices(plan));
             return new Observation(

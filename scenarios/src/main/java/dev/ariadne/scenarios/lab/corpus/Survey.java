@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.lab.corpus.FeatureTable.Kind;
+import dev.ariadne.scenarios.run.SeedCorpus;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.ParallelRuns;
 import java.util.ArrayList;

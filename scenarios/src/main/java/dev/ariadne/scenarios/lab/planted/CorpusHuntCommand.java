@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.lab.planted;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Batches;
-import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
+import dev.ariadne.scenarios.run.SeedCorpus;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Search;

@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.cli.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.cli.Main;
-import dev.ariadne.scenarios.lab.planted.Checkout;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -32,7 +31,7 @@ class DebuggedJvmTest {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        Path plan = Checkout.ofThisProgram().bugs().resolve("lease-from-answer.plan");
+        Path plan = Path.of("bugs/lease-from-answer.plan");
         List<String> replay = new ArrayList<>(List.of(BIN.resolve("java").toString()));
         replay.addAll(
                 List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));

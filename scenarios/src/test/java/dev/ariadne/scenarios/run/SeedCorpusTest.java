@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.lab.corpus;
+package dev.ariadne.scenarios.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -47,11 +47,11 @@ class SeedCorpusTest {
     }
 
     @Test
-    void selection_for_one_pool_keeps_the_seeds_of_the_other_pool() throws IOException {
+    void new_selection_preserves_the_seeds_of_the_kept_scenarios() throws IOException {
         Path file = folder.resolve("corpus.tsv");
         Files.writeString(file, "swarm\t7\nproduction\t12\tplans backup\nproduction 13\n");
 
-        CORPUS.replace(Pool.EVENTS, file);
+        CORPUS.replace(file, List.of(SeedCorpus.scenario("production")));
 
         assertThat(SeedCorpus.read(file).entries())
                 .extracting(SeedCorpus.Entry::seed)

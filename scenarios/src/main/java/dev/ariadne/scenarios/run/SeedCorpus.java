@@ -1,12 +1,12 @@
-package dev.ariadne.scenarios.lab.corpus;
+package dev.ariadne.scenarios.run;
 
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Longs;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.catalog.PlanSource;
-import dev.ariadne.scenarios.run.Launcher;
-import dev.ariadne.scenarios.run.TestedSystem;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.steps.StepScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The selected seeds of the store's scenarios, as the corpus file stores them. */
 public record SeedCorpus(List<Entry> entries) {
@@ -43,7 +42,7 @@ public record SeedCorpus(List<Entry> entries) {
         }
 
         public boolean runsOnMachines() {
-            return Pool.of(scenario) == Pool.MACHINES;
+            return SeedCorpus.runsOnMachines(scenario);
         }
     }
 
@@ -89,7 +88,11 @@ public record SeedCorpus(List<Entry> entries) {
         }
     }
 
-    static PlanSource scenario(String name) {
+    public static boolean runsOnMachines(PlanSource scenario) {
+        return !(scenario instanceof Scenario || scenario instanceof StepScenario);
+    }
+
+    public static PlanSource scenario(String name) {
         return TestedSystem.of(name).scenario(name, null, List.of());
     }
 
@@ -97,20 +100,15 @@ public record SeedCorpus(List<Entry> entries) {
         return new UsageException(where + ": " + reason + "; select a new corpus with " + COMMAND);
     }
 
-    /** Replaces the seeds of one pool in a file. Malformed lines are dropped, because a new selection is the remedy for them. */
-    void replace(Pool pool, Path file) throws IOException {
+    /** Replaces the seeds in a file, except those of the kept scenarios. Malformed lines are dropped, because a new selection is the remedy for them. */
+    public void replace(Path file, List<PlanSource> kept) throws IOException {
         List<Entry> all = new ArrayList<>(entries);
-        List<String> kept = Stream.of(Pool.values())
-                .filter(other -> other != pool)
-                .flatMap(other -> other.turn().stream())
-                .map(PlanSource::text)
-                .toList();
         for (String line : Files.isRegularFile(file) ? Files.readAllLines(file) : List.<String>of()) {
-            if (kept.stream().anyMatch(name -> line.matches(name + "\t\\d{1,18}(\t.*)?"))) {
+            if (kept.stream().anyMatch(scenario -> line.matches(scenario.text() + "\t\\d{1,18}(\t.*)?"))) {
                 all.add(parse(file.toString(), line));
             }
         }
-        all.sort(Comparator.comparing(entry -> Pool.of(entry.scenario)));
+        all.sort(Comparator.comparing(Entry::runsOnMachines));
         new SeedCorpus(all).write(file);
     }
 
