@@ -15,5 +15,5 @@ rem These commands end before the optimizing compiler would pay off.
 for %%c in (power-loss tour) do if "%~1"=="%%c" set "options=%options% -XX:TieredStopAtLevel=1"
 "%java%" -XX:TieredStopAtLevel=1 "%~dp0scenarios\src\launcher\BuildIfStale.java" "%~dp0."
 if errorlevel 1 exit /b 2
-"%java%" %options% "-Dariadne.command=%~0" "@%~dp0scenarios\target\ariadne.arguments" dev.ariadne.scenarios.cli.Main %*
+"%java%" %options% "-Dariadne.command=%~0" "@%~dp0scenarios\lab\target\ariadne.arguments" dev.ariadne.scenarios.cli.Main %*
 exit /b %errorlevel%

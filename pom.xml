@@ -536,8 +536,9 @@
         <module>sim/integrations/containers</module>
         <module>sim/integrations/spring</module>
         <module>sim/integrations/requests</module>
-        <!-- This module comes last, so that the build ends with the summary of the scenarios. -->
+        <!-- These modules come last, so that the summary of the scenarios is near the end of the build. -->
         <module>scenarios</module>
+        <module>scenarios/lab</module>
       </modules>
     </profile>
     <profile>

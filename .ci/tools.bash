@@ -58,7 +58,7 @@ install_libraries() {
   [[ ! ${ARIADNE_REPOSITORY:-} ]] || return 0
   export ARIADNE_REPOSITORY=$work/repository
   copy_repository "$ARIADNE_REPOSITORY"
-  passes "${mvn[@]}" "-Dmaven.repo.local=$ARIADNE_REPOSITORY" -f "$home/pom.xml" -T 1C -pl '!scenarios,!kvstore/cli' install -Dmaven.test.skip "$@"
+  passes "${mvn[@]}" "-Dmaven.repo.local=$ARIADNE_REPOSITORY" -f "$home/pom.xml" -T 1C -pl '!scenarios,!scenarios/lab,!kvstore/cli' install -Dmaven.test.skip "$@"
 }
 
 # Makes $mvn use the installed libraries.

@@ -22,12 +22,6 @@
 
   <dependencies>
     <dependency>
-      <!-- The command `bugs` compiles changed sources of the other modules, which use these annotations. -->
-      <groupId>org.jetbrains</groupId>
-      <artifactId>annotations</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-raft</artifactId>
       <version>${project.version}</version>
@@ -168,6 +162,18 @@
             <org.slf4j.simpleLogger.log.io.microraft>${microraft.log}</org.slf4j.simpleLogger.log.io.microraft>
           </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- Shares test helpers such as Console. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Test output goes to files, so the build prints the summaries that the seeded scenarios write. -->

@@ -5,11 +5,11 @@
 final class BuildIfStale {
     private static final List<String> MODULES = List.of(
             "raft", "kvstore", "kvstore/cli", "sim/agent", "sim/computer", "sim/testkit", "sim/engine", "sim", "sim/linux",
-            "checker", "scenarios");
+            "checker", "scenarios", "scenarios/lab");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path home = Path.of(arguments[0]).toAbsolutePath().normalize();
-        Path target = home.resolve("scenarios/target");
+        Path target = home.resolve("scenarios/lab/target");
         Path result = target.resolve("ariadne.arguments");
         if (Files.exists(result) && !hasChangedSince(home, Files.getLastModifiedTime(result))) {
             return;
@@ -49,7 +49,7 @@ final class BuildIfStale {
     /** Runs Maven, which must use neither the standard input nor the standard output of the command. */
     private static boolean build(Path home) throws InterruptedException {
         String command = "mvn.cmd -q -B -T 1C -Dmaven.test.skip -DincludeScope=runtime -Dmdep.outputFile=target/ariadne.libraries"
-                + " -pl scenarios -am compile org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
+                + " -pl scenarios/lab -am compile org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
         try {
             Process maven = new ProcessBuilder(command.split(" "))
                     .directory(home.toFile())

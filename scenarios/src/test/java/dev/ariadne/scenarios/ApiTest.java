@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every public type is either listed in {@code api.txt} or marked {@code @Internal}, and that the manual describes the
- * simulator's API. It reads the compiled classes of all modules, including those that this module does not depend on.
+ * simulator's API. It reads the compiled classes of all shipped modules, including those that this module does not depend on.
  */
 @Tag("live")
 public class ApiTest {
@@ -50,6 +50,7 @@ public class ApiTest {
                 .results()
                 .map(module -> TOP.resolve(module.group(1)))
                 .distinct()
+                .filter(module -> !module.endsWith("lab")) // has no API, and is built after this module
                 .filter(module -> Files.isDirectory(module.resolve("src/main/java")))
                 .map(module -> module.resolve("target/classes/dev/ariadne"))
                 .toList();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the imports of the servers and the integrations. {@link ArchitectureTest} cannot, because they are not on its class path. */
+/** Checks the imports of the servers and the integrations. {@code ArchitectureTest} cannot, because they are not on its class path. */
 class ServerImportsTest {
     @ParameterizedTest
     @CsvSource({"postgres, Postgres.java", "redis, Redis.java"})

@@ -181,12 +181,14 @@ class ArchitectureTest {
                     "scenarios.cli.support",
                     "scenarios.cli.check",
                     "scenarios.cli.fuzz",
+                    "scenarios.cli"),
+            List.of(
                     "scenarios.lab.determinism",
                     "scenarios.lab.corpus",
                     "scenarios.lab.planted",
                     "scenarios.lab.campaign",
                     "scenarios.lab.bench",
-                    "scenarios.cli"));
+                    "scenarios.lab"));
 
     /** Matches the class {@code Batch}, which has the package of the test API but belongs to the engine. */
     private static final DescribedPredicate<JavaClass> BATCH =
@@ -315,16 +317,6 @@ class ArchitectureTest {
         String name = "dev.ariadne." + listed;
         return name.equals(KNOSSOS) ? name + ".." : name;
     }
-
-    @ArchTest
-    static final ArchRule only_the_main_class_uses_the_lab = noClasses()
-            .that()
-            .resideOutsideOfPackage("dev.ariadne.scenarios.lab..")
-            .and()
-            .doNotHaveFullyQualifiedName("dev.ariadne.scenarios.cli.Main")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("dev.ariadne.scenarios.lab..");
 
     @ArchTest
     static final ArchRule settings_do_not_depend_on_rendering = noClasses()

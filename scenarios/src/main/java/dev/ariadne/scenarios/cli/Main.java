@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.ariadne.kvstore.cli.BackupCommand;
 import dev.ariadne.kvstore.cli.BaseCommand;
@@ -14,20 +15,13 @@ import dev.ariadne.scenarios.cli.fuzz.FuzzCommand;
 import dev.ariadne.scenarios.cli.fuzz.MergeCommand;
 import dev.ariadne.scenarios.cli.fuzz.PowerLossCommand;
 import dev.ariadne.scenarios.cli.fuzz.ReplayCommand;
-import dev.ariadne.scenarios.lab.bench.BenchCommand;
-import dev.ariadne.scenarios.lab.campaign.CampaignCommand;
-import dev.ariadne.scenarios.lab.corpus.CorpusCommand;
-import dev.ariadne.scenarios.lab.determinism.ProveCommand;
-import dev.ariadne.scenarios.lab.determinism.TwinCommand;
-import dev.ariadne.scenarios.lab.planted.BugsCommand;
-import dev.ariadne.scenarios.lab.planted.CorpusHuntCommand;
-import dev.ariadne.scenarios.lab.planted.HuntCommand;
-import dev.ariadne.scenarios.lab.planted.NeedsCommand;
-import dev.ariadne.scenarios.lab.planted.WarmHuntCommand;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.engine.settings.BadSettingException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -61,32 +55,17 @@ public class Main extends BaseCommand implements Runnable {
             TourCommand.class,
             FuzzCommand.class,
             MergeCommand.class,
-            CampaignCommand.class,
             ReplayCommand.class,
             CheckCommand.class,
             ConvertCommand.class,
-            BugsCommand.class,
-            CorpusCommand.class,
-            ProveCommand.class,
-            TwinCommand.class,
-            BenchCommand.class,
             PowerLossCommand.class,
-            HuntCommand.class,
-            WarmHuntCommand.class,
-            CorpusHuntCommand.class,
-            NeedsCommand.class,
             DemoCommand.class,
-            TortureCommand.class,
             NodeCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             WalCommand.class,
             SnapshotCommand.class,
             HelpCommand.class);
-
-    /** These commands test and measure Ariadne itself, so the help lists them separately. */
-    private static final Set<String> FOR_MAINTAINERS =
-            Set.of("campaign", "bugs", "corpus", "prove", "bench", "torture");
 
     /** Runs a command and exits with its status. */
     public static void main(String[] args) {
@@ -101,22 +80,44 @@ public class Main extends BaseCommand implements Runnable {
     public static CommandLine commandLine(String... args) {
         CommandLine commandLine = new CommandLine(new Main());
         String first = args.length == 0 ? "" : args[0];
-        List<Class<?>> called = COMMANDS.stream()
-                .filter(type -> type.getSimpleName().equalsIgnoreCase(first.replace("-", "") + "Command"))
-                .toList();
         if (args.length == 1 && List.of("help", "--help", "-h").contains(first)) {
-            COMMANDS.forEach(type -> commandLine.addSubcommand(type == HelpCommand.class ? type : listed(type)));
+            allCommands().forEach(type -> commandLine.addSubcommand(type == HelpCommand.class ? type : listed(type)));
         } else if (!first.equals("--version")) {
-            (called.isEmpty() || first.equals("help") ? COMMANDS : called).forEach(commandLine::addSubcommand);
+            // The search for providers opens every jar, so the usual commands avoid it.
+            Optional<Class<?>> called = find(first, COMMANDS).or(() -> find(first, commandsForMaintainers()));
+            (called.isEmpty() || first.equals("help") ? allCommands() : called.stream())
+                    .forEach(commandLine::addSubcommand);
         }
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::listCommands);
         return CommandLines.configure(commandLine).setExecutionStrategy(Main::execute);
     }
 
+    private static Optional<Class<?>> find(String name, List<Class<?>> commands) {
+        return commands.stream()
+                .filter(type -> type.getSimpleName().equalsIgnoreCase(name.replace("-", "") + "Command"))
+                .findAny();
+    }
+
+    private static Stream<Class<?>> allCommands() {
+        return Stream.concat(COMMANDS.stream(), commandsForMaintainers().stream());
+    }
+
+    /** These commands test and measure Ariadne itself, so the help lists them separately. */
+    private static List<Class<?>> commandsForMaintainers() {
+        List<Class<?>> commands = new ArrayList<>();
+        ServiceLoader.load(CommandProvider.class, Main.class.getClassLoader())
+                .forEach(provider -> commands.addAll(provider.commands()));
+        commands.add(TortureCommand.class);
+        return commands;
+    }
+
     private static String listCommands(CommandLine.Help help) {
-        return help.commandList(Maps.filterKeys(help.subcommands(), name -> !FOR_MAINTAINERS.contains(name)))
+        List<String> forMaintainers = Lists.transform(
+                commandsForMaintainers(),
+                type -> type.getAnnotation(Command.class).name());
+        return help.commandList(Maps.filterKeys(help.subcommands(), name -> !forMaintainers.contains(name)))
                 + help.createHeading("%nCommands for Ariadne's maintainers:%n")
-                + help.commandList(Maps.filterKeys(help.subcommands(), FOR_MAINTAINERS::contains));
+                + help.commandList(Maps.filterKeys(help.subcommands(), forMaintainers::contains));
     }
 
     /** Describes a command for the list of commands, without loading its options. */

@@ -44,7 +44,7 @@ public final class Launcher {
         return process;
     }
 
-    /** Returns the root of the checkout from which this class was compiled, if it still runs from there. */
+    /** Returns the root of the checkout from which this class was compiled, if it still runs from the classes or the jar in its build folder. */
     public static Optional<Path> checkout() {
         Path classes = Path.of(URI.create(Launcher.class
                 .getProtectionDomain()
@@ -52,7 +52,7 @@ public final class Launcher {
                 .getLocation()
                 .toString()));
         return Optional.of(classes.resolve("../../..").normalize())
-                .filter(root -> classes.endsWith("scenarios/target/classes")
+                .filter(root -> classes.startsWith(root.resolve("scenarios/target"))
                         && Files.isDirectory(root.resolve("scenarios/bugs")));
     }
 

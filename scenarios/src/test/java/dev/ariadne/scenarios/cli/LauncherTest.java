@@ -32,6 +32,7 @@ class LauncherTest {
             "sim/linux",
             "checker",
             "scenarios",
+            "scenarios/lab",
             "scenarios/tour");
 
     @TempDir
@@ -56,10 +57,11 @@ class LauncherTest {
         script("java", "echo \"$@\"; echo \"$LC_ALL\"");
         script("mvn", """
                 for a; do case $a in -Dmdep.outputFile=*) list=${a#*=};; esac; done
-                mkdir -p {kvstore/cli,scenarios}/target
+                mkdir -p {kvstore/cli,scenarios,scenarios/lab}/target
                 store=$PWD/raft/target/classes:TEMPORARY/repository/some.jar
                 echo "$store" >"kvstore/cli/$list"
                 echo "$store:$PWD/sim/target/classes" >"scenarios/$list"
+                echo "$PWD/scenarios/target/classes:$store:$PWD/sim/target/classes" >"scenarios/lab/$list"
                 case "$*" in *:ariadne-tour*) echo "$PWD/sim/target/classes" >"scenarios/tour/$list";; esac
                 echo built >>TEMPORARY/builds""".replace("TEMPORARY", temporary.toString()));
     }
@@ -91,6 +93,13 @@ class LauncherTest {
             assertThat(run(command)).contains(StoreMain.class.getName()).doesNotContain("/sim/");
         }
         assertThat(run("fuzz")).contains(Main.class.getName(), "/sim/");
+    }
+
+    @Test
+    void the_commands_of_the_laboratory_and_the_help_get_its_classes() throws Exception {
+        for (String command : List.of("bugs", "--help")) {
+            assertThat(run(command)).contains(home + "/scenarios/lab/target/classes:");
+        }
     }
 
     @Test

@@ -7,14 +7,12 @@ import dev.ariadne.scenarios.run.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 class MainTest {
     private static final Pattern VERSION =
@@ -37,37 +35,10 @@ class MainTest {
     }
 
     @Test
-    void only_the_requested_command_is_loaded() {
-        Map<String, CommandLine> all = Main.commandLine().getSubcommands();
-        assertThat(all).hasSizeGreaterThan(15);
-        all.keySet().stream()
-                .filter(name -> !name.equals("help"))
-                .forEach(name ->
-                        assertThat(Main.commandLine(name).getSubcommands()).containsOnlyKeys(name));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"help", "--help", "-h"})
-    void help_lists_all_commands(String asked) {
-        String all = Main.commandLine().getUsageMessage();
-
-        Console help = Console.run(asked);
-
-        assertThat(help.exitCode()).isZero();
-        assertThat(help.out())
-                .isEqualTo(all)
-                .containsSubsequence("  fuzz ", "  snapshot ", "maintainers:", "  bugs ")
-                .containsOnlyOnce("  bugs ");
-    }
-
-    @Test
-    void the_list_of_commands_has_whole_sentences() {
-        Main.commandLine().getSubcommands().forEach((name, command) -> {
-            CommandLine.Model.UsageMessageSpec usage = command.getCommandSpec().usageMessage();
-            if (!usage.hidden() && !name.equals("help")) {
-                assertThat(usage.description()[0]).as(name).endsWith(".").hasSizeLessThan(98);
-            }
-        });
+    void help_mentions_no_command_of_the_laboratory() {
+        assertThat(Console.run("--help").out())
+                .containsSubsequence("  fuzz ", "  snapshot ", "maintainers:", "  torture ")
+                .doesNotContain("campaign", "bugs", "corpus", "prove", "bench");
     }
 
     @ParameterizedTest

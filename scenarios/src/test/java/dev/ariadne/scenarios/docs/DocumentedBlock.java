@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.docs;
 
+import dev.ariadne.scenarios.run.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 public record DocumentedBlock(String page, int line, String language, List<String> imports, String text) {
     static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?([\\w.]+);\n+");
 
-    private static final Path TOP = Path.of("..");
+    static final Path TOP = Launcher.checkout().orElseThrow();
+
     private static final String INDENT = "    ";
     private static final String FENCE = "```";
 

@@ -298,6 +298,7 @@ class DocumentedBlocksTest {
                 "sim/linux",
                 "checker",
                 "scenarios",
+                "scenarios/lab",
                 "scenarios/systems/jgroups-raft",
                 "scenarios/systems/microraft",
                 "scenarios/examples/workloads",

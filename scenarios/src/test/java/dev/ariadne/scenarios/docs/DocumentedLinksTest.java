@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the links between the pages of the docs. */
 class DocumentedLinksTest {
-    private static final Path DOCS = Path.of("../docs");
+    private static final Path DOCS = DocumentedBlock.TOP.resolve("docs");
     private static final Pattern FENCED = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -24,6 +24,7 @@ class DocumentedLinksTest {
     void every_relative_link_leads_to_an_existing_file_and_heading() throws IOException {
         List<Path> pages = new ArrayList<>(DocumentedBlock.pages());
         pages.add(Path.of("../CHANGELOG.md"));
+        pages.add(Path.of("lab/README.md"));
         try (Stream<Path> systems = Files.walk(Path.of("systems"), 3)) {
             systems.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }

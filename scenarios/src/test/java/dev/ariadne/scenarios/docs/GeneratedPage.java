@@ -27,7 +27,7 @@ final class GeneratedPage {
 
     /** @param old matches the generated text, which follows the marker */
     private static void check(String name, String marker, String generated, String old) throws IOException {
-        Path file = Path.of("../docs", name);
+        Path file = DocumentedBlock.TOP.resolve("docs").resolve(name);
         String page = Files.readString(file);
         assertThat(page).contains(marker);
         String expected = page.replaceFirst(Pattern.quote(marker) + old, Matcher.quoteReplacement(marker + generated));

@@ -54,8 +54,8 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
                     .merge(result.shard().index(), result, MergeCommand::longer);
             Arguments.require(
                     twin.runs() != result.runs() || twin.hash().equals(result.hash()),
-                    file + ": shard " + result.shard() + " ran twice with different results; run 'prove "
-                            + result.batch().test() + "' to find the cause");
+                    file + ": shard " + result.shard()
+                            + " ran twice with different results; see docs/seeds-plans-traces.md#determinism");
         }
         int code = 0;
         for (SortedMap<Integer, ShardResult> shards : batches.values()) {
