@@ -58,6 +58,7 @@ class DocumentedBlocksTest {
                     README.md | Wrong data | .ci/run
                     README.md | mvn test | .ci/run
                     README.md | mvn dev.ariadne | by hand
+                    CONTRIBUTING.md | raft, checker | drawing
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
                     CONTRIBUTING.md | mvn test -pl checker | FuzzTest
@@ -88,7 +89,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/site | .ci/nightly
                     CONTRIBUTING.md | .ci/release | .ci/nightly
                     CONTRIBUTING.md | .ci | .ci/run
-                    architecture.md |  raft | drawing
+                    architecture.md | raft, checker | drawing
                     api.md | Assert. | AntithesisSamples
                     api.md | @Property | JournalPropertyTest
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
@@ -295,6 +296,9 @@ class DocumentedBlocksTest {
                 "raft",
                 "kvstore",
                 "sim",
+                "sim/computer",
+                "sim/testkit",
+                "sim/engine",
                 "sim/linux",
                 "checker",
                 "scenarios",
