@@ -10,7 +10,6 @@ import dev.ariadne.sim.engine.run.RunSource;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.settings.ReplayLine;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
@@ -83,18 +82,6 @@ public final class Batch {
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
         return new Runs(simulation, budget, hang, listener)
                 .perform(specsOf(seeds), () -> Trace.withCheckpoints(Fingerprint.EVERY), threads);
-    }
-
-    /** Runs one seed once with the given trace, and ends the run if it hangs. */
-    public static BatchReport runOnce(
-            Simulation simulation, long seed, Budget budget, Trace trace, Duration hang, Listener listener) {
-        return new Runs(simulation, budget, hang, listener).perform(List.of(RunSpec.ofSeed(seed)), () -> trace, 1);
-    }
-
-    /** Runs a plan once with the given trace, and ends the run if it hangs. */
-    public static BatchReport runOnce(
-            Simulation simulation, Plan plan, Budget budget, Trace trace, Duration hang, Listener listener) {
-        return new Runs(simulation, budget, hang, listener).perform(List.of(RunSpec.replaying(plan)), () -> trace, 1);
     }
 
     private static List<RunSpec> specsOf(long[] seeds) {

@@ -5,7 +5,6 @@ import dev.ariadne.sim.engine.cause.ListedFault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.StalledThread;
-import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
 
 /** Writes the parts of a failure report that list the run's faults and operations, and the events that led to its violation. */
 public final class Explanation {
-    public static final int WIDTH = Lines.WIDTH;
 
     /** The maximum number of events in the text. The HTML page shows more. */
     private static final int EVENTS_MAX = 20;
@@ -62,21 +60,6 @@ public final class Explanation {
                 .violation()
                 .map(end -> Slice.of(chronicle.events(), end, EVENTS_MAX).events())
                 .orElse(List.of());
-    }
-
-    /**
-     * Returns all parts as one text.
-     *
-     * @param promise the invariant as a sentence; may be empty
-     * @param whole the plan before shrinking, or the same plan
-     */
-    public List<String> lines(String promise, Plan plan, Plan whole) {
-        List<String> lines = new ArrayList<>(Lines.wrap(promise, WIDTH));
-        chronicle.violation().ifPresent(end -> lines.addAll(Abbreviation.of(Lines.timed(end.time(), end.text()))));
-        lines.add("The run had " + plan.faults().size() + " of "
-                + Quantities.count(whole.faults().size(), "fault") + ":");
-        Stream.of(faultLines(plan.faults()), operationLines(plan), eventLines()).forEach(lines::addAll);
-        return lines;
     }
 
     /** Lists the given faults together with the run's scripted faults, in order of time. One further line describes its stalls. */
@@ -142,6 +125,6 @@ public final class Explanation {
         String format = "%11s  %-" + width + "s  %s";
         String text = String.format(
                 Locale.ROOT, format, Quantities.millis(event.time()), sentences.who(event), sentences.what(event));
-        return text.length() <= WIDTH - 2 ? text : text.substring(0, WIDTH - 3) + "…";
+        return text.length() <= Lines.WIDTH - 2 ? text : text.substring(0, Lines.WIDTH - 3) + "…";
     }
 }

@@ -42,11 +42,7 @@ public final class StageCounts {
      * @param resumed the trials that have passed in earlier jobs with the same code, and have not run in this one
      * @param onEarlierCode the trials that have passed only before the code changed
      */
-    public record StageReport(Stage stage, int trials, int tried, int resumed, boolean isComplete, int onEarlierCode) {
-        public StageReport(Stage stage, int trials, int tried, int resumed, boolean isComplete) {
-            this(stage, trials, tried, resumed, isComplete, /* onEarlierCode= */ 0);
-        }
-    }
+    public record StageReport(Stage stage, int trials, int tried, int resumed, boolean isComplete, int onEarlierCode) {}
 
     StageCounts(SweepProgress progress) {
         this.progress = progress;

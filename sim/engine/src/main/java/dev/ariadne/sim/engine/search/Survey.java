@@ -19,10 +19,6 @@ public record Survey(
         long end,
         Inventory inventory,
         Costs costs) {
-    /** Describes a run without machines. */
-    public Survey(boolean hasPassed, Schedule schedule, FaultHistory faults, DiskCallLog diskCalls, long end) {
-        this(hasPassed, schedule, faults, diskCalls, end, new Inventory(), Costs.UNKNOWN);
-    }
 
     /** Returns the survey of a run that an assumption has skipped. Its checks have not run, so its faults do not count as tried. */
     public Survey skipped() {

@@ -5,6 +5,8 @@ import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.Inventory;
+import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultSpace;
@@ -109,6 +111,8 @@ final class RecordedRun {
                 schedule,
                 sim.nemesis().history(),
                 sim.nemesis().diskCalls(),
-                WINDOW);
+                WINDOW,
+                new Inventory(),
+                Costs.UNKNOWN);
     }
 }

@@ -129,9 +129,9 @@ class StagesTest {
 
         assertThat(order(threeSends(RESET, 0), third))
                 .containsExactly("1: reset at 3", "1: reset at 2", "1: reset at 1");
-        assertThat(counts.report(false)).containsExactly(new StageCounts.StageReport(Stage.EFFECTS, 3, 1, 1, false));
+        assertThat(counts.report(false)).containsExactly(new StageCounts.StageReport(Stage.EFFECTS, 3, 1, 1, false, 0));
         counts.tried(trials.get(2));
-        assertThat(counts.report(false)).containsExactly(new StageCounts.StageReport(Stage.EFFECTS, 3, 2, 1, true));
+        assertThat(counts.report(false)).containsExactly(new StageCounts.StageReport(Stage.EFFECTS, 3, 2, 1, true, 0));
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.engine.batch.Diagnoser;
 import dev.ariadne.sim.engine.report.FailureReport;
-import dev.ariadne.sim.engine.report.TracedRun;
 import dev.ariadne.sim.engine.run.CompletePlans;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Plans;
@@ -24,7 +23,6 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.Step;
-import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -174,16 +172,6 @@ class PlanShrinkerTest {
                 .containsPattern(
                         "Minimal faults \\(2 of 8\\):\n.*node 3.*\n.*node 6.*\n +without it: Check \"third\" failed")
                 .containsOnlyOnce("without it");
-    }
-
-    @Test
-    void explanation_can_still_be_used_on_its_own() {
-        TracedRun run = TracedRun.of(new Toy(true, plan -> "always"), 1, WHOLE, line -> {});
-        Explanation explanation =
-                new Explanation(run.chronicle()).otherwise(WHOLE.faults().get(0), "another failure");
-        assertThat(String.join("\n", explanation.lines("It holds.", WHOLE.upTo(2), WHOLE)))
-                .containsSubsequence(
-                        "It holds.", "as planned", "2 of 8 faults", "node 1", "another failure", "node 2", "write");
     }
 
     @Test

@@ -39,11 +39,6 @@ public final class DiskCallCrashes implements Scheduler.Source {
     }
 
     @Override
-    public double weight() {
-        return 1;
-    }
-
-    @Override
     public Optional<RunSpec> next() {
         if (!crashes.isEmpty() || awaitsCalls || !seeds.hasNext()) {
             Optional<RunSpec> crash = Optional.ofNullable(crashes.poll());

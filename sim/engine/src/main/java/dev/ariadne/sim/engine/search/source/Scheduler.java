@@ -30,7 +30,9 @@ public final class Scheduler {
         double FIRST = Double.POSITIVE_INFINITY;
 
         /** Returns the current share of this source, relative to that of the random faults. */
-        double weight();
+        default double weight() {
+            return 1;
+        }
 
         /** Returns whether the runs come in addition to the test's seeds. */
         default boolean isAdditional() {

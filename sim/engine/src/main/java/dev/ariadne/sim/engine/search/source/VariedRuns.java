@@ -44,11 +44,6 @@ public final class VariedRuns implements Scheduler.Source {
     }
 
     @Override
-    public double weight() {
-        return 1;
-    }
-
-    @Override
     public boolean isAdditional() {
         return true;
     }
