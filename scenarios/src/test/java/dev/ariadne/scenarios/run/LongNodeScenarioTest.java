@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.run;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
-import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.BatchSettings;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +31,7 @@ class LongNodeScenarioTest {
     }
 
     private static Stream<DynamicTest> plansAndSeeds(PlanSource scenario, int lastSeed) {
-        SeedBatch.Settings seeds = new SeedBatch.Settings(1, lastSeed);
+        BatchSettings seeds = new BatchSettings(1, lastSeed);
         ScenarioBatches batches = new ScenarioBatches();
         return batches.of(
                 scenario, seeds, scenario instanceof NodeScenario ? Stream.empty() : batches.regressionPlans(scenario));

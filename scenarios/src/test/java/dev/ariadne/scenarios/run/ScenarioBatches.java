@@ -10,6 +10,7 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.steps.StepScenario;
+import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.batch.TestParts;
 import dev.ariadne.sim.engine.run.OutputFolder;
@@ -125,7 +126,7 @@ final class ScenarioBatches {
         if (selectsOtherRuns(options)) {
             return of(
                     scenario,
-                    new SeedBatch.Settings(1, selected.size(), Longs.asList(regressions), false, false, false, false),
+                    new BatchSettings(1, selected.size(), Longs.asList(regressions), false, false, false, false),
                     planTests);
         }
         // A batch takes particular seeds as its regression seeds. Its range of one seed is among them, and so adds no
@@ -135,19 +136,19 @@ final class ScenarioBatches {
                 .toList();
         return of(
                 scenario,
-                new SeedBatch.Settings(seeds.get(0), 1, seeds, false, false, false, false),
+                new BatchSettings(seeds.get(0), 1, seeds, false, false, false, false),
                 planTests,
                 runner -> conditions.recording(runner, corpus.entriesOf(scenario)));
     }
 
     /** Returns the given plans and seeds as tests, or else the runs that the options select. */
-    Stream<DynamicTest> of(PlanSource scenario, SeedBatch.Settings seeds, Stream<DynamicTest> planTests) {
+    Stream<DynamicTest> of(PlanSource scenario, BatchSettings seeds, Stream<DynamicTest> planTests) {
         return of(scenario, seeds, planTests, runner -> runner);
     }
 
     private Stream<DynamicTest> of(
             PlanSource scenario,
-            SeedBatch.Settings seeds,
+            BatchSettings seeds,
             Stream<DynamicTest> planTests,
             Function<ScenarioRunner, Runner> wrapper) {
         String name = scenario.text();

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Jdwp;
-import dev.ariadne.sim.engine.batch.TestParts.Part;
+import dev.ariadne.sim.engine.batch.TestPart;
 import dev.ariadne.sim.engine.run.DebuggedJvm;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
@@ -37,9 +37,9 @@ public final class DebuggedTest {
     }
 
     /** Returns the part that waits for the debugged JVM, if the options need one. */
-    static Optional<Part> part(AnnotatedTest test) {
+    static Optional<TestPart> part(AnnotatedTest test) {
         return requested(test.options())
-                .map(where -> new Part("stop at " + where, () -> run(test.id(), test.options())));
+                .map(where -> new TestPart("stop at " + where, () -> run(test.id(), test.options())));
     }
 
     /** Runs the test with the given unique ID in a debugged JVM and waits for it, if the options need one. */

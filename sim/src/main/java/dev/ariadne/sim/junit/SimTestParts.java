@@ -1,9 +1,10 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.primitives.Longs;
+import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.TestPart;
 import dev.ariadne.sim.engine.batch.TestParts;
-import dev.ariadne.sim.engine.batch.TestParts.Part;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SeedRunner;
@@ -54,7 +55,7 @@ final class SimTestParts {
     }
 
     /** Returns the parts of a test whose invocations no other annotation provides. Inside a run, such a test has one invocation. */
-    static Stream<Part> of(AnnotatedTest test) {
+    static Stream<TestPart> of(AnnotatedTest test) {
         return of(test, test.id() + "/[test-template-invocation:#1]");
     }
 
@@ -66,7 +67,7 @@ final class SimTestParts {
         }
     }
 
-    private static Stream<Part> of(AnnotatedTest test, String invocation) {
+    private static Stream<TestPart> of(AnnotatedTest test, String invocation) {
         SimTest declared =
                 AnnotationSupport.findAnnotation(test.method(), SimTest.class).orElseThrow();
         Options options = test.options();
@@ -88,7 +89,7 @@ final class SimTestParts {
                 test.folder(),
                 test.replayLine());
         TestParts all = new TestParts(runner, options, test.type());
-        Supplier<SeedBatch.Settings> settings = () -> new SeedBatch.Settings(
+        Supplier<BatchSettings> settings = () -> new BatchSettings(
                 declared.from(),
                 declared.seeds(),
                 Stream.concat(
@@ -99,8 +100,8 @@ final class SimTestParts {
                 declared.guided(),
                 declared.crashAtEveryDiskCall(),
                 declared.reachAll());
-        Stream<Part> parts = all.list(settings, List.of(declared.plans()))
-                .map(part -> new Part(part.name(), () -> {
+        Stream<TestPart> parts = all.list(settings, List.of(declared.plans()))
+                .map(part -> new TestPart(part.name(), () -> {
                     try {
                         part.body().run();
                     } catch (RuntimeException e) {

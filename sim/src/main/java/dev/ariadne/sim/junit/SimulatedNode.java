@@ -1,7 +1,7 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Jdwp;
-import dev.ariadne.sim.engine.batch.TestParts;
+import dev.ariadne.sim.engine.batch.TestPart;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
@@ -41,7 +41,7 @@ final class SimulatedNode extends ProxyNode {
     private final AtomicInteger failures = new AtomicInteger();
 
     /** For an invocation of a {@link SimTest}, the part of the test that it performs. For the template, the part of its latest invocation. */
-    private TestParts.@Nullable Part part;
+    private @Nullable TestPart part;
 
     /** Ends Jupiter's preparation of a test before the constructor is called. */
     private static final class NoInstance extends RuntimeException {
@@ -88,7 +88,7 @@ final class SimulatedNode extends ProxyNode {
     }
 
     /** Returns the parts of a {@link SimTest}. Jupiter registers the invocation for each part before it requests the next part. */
-    Stream<TestParts.Part> parts() {
+    Stream<TestPart> parts() {
         return SimTestParts.of(test()).peek(latest -> part = latest);
     }
 

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.TestParts;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.DebuggedTest;
@@ -43,7 +43,7 @@ final class Replay {
         SimFailure report = null;
         try {
             new TestParts(simulation.runner, settings.options, test.type())
-                    .list(() -> new SeedBatch.Settings(1, VERIFYING_SEEDS), List.of())
+                    .list(() -> new BatchSettings(1, VERIFYING_SEEDS), List.of())
                     .forEach(part -> part.body().run());
         } catch (SimFailure failure) {
             report = failure;

@@ -11,6 +11,7 @@ import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.ScenarioStatistics;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.engine.batch.BatchResults;
+import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.run.Runner;
@@ -175,7 +176,7 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
                     "--corpus: the folder of " + chosen.text() + " has a plan of " + plan.scenario() + "; remove it");
         }
         Runner runner = batches.runner(chosen, choice.words(range.scenario));
-        SeedBatch batch = new SeedBatch(runner, options, new SeedBatch.Settings(range.from, seeds));
+        SeedBatch batch = new SeedBatch(runner, options, new BatchSettings(range.from, seeds));
         PrintWriter out = out();
         Shard shard = options.shard();
         if (!shard.equals(Shard.ALL)) {

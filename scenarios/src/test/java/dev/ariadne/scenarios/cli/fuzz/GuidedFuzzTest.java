@@ -10,6 +10,7 @@ import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.ScenarioRunner;
+import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
@@ -141,7 +142,7 @@ class GuidedFuzzTest {
                 return runs.get(runs.size() - 1);
             }
         };
-        assertThatThrownBy(new SeedBatch(firstThree, batches.options(), new SeedBatch.Settings(1, 1))::failures)
+        assertThatThrownBy(new SeedBatch(firstThree, batches.options(), new BatchSettings(1, 1))::failures)
                 .isInstanceOf(CancellationException.class);
         assertThat(runs).allMatch(run -> run.failure() == null);
         assertThat(runs)

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.cli.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.cli.Console;
+import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Runner;
@@ -97,7 +98,7 @@ class MergeCommandTest {
                 ReplayLine.ofTest(MergeCommandTest.class, "test"));
         Map<String, String> options = Map.of("sim.shard", index + "/2", "sim.results", results.toString());
         SeedBatch batch = new SeedBatch(
-                runner, new Options(name -> Optional.ofNullable(options.get(name))), new SeedBatch.Settings(1, 4));
+                runner, new Options(name -> Optional.ofNullable(options.get(name))), new BatchSettings(1, 4));
         assertThat(batch.failures()).hasSize(index - 1);
     }
 

@@ -49,7 +49,7 @@ class ResultsFileTest {
         return new SeedBatch(
                 new SeedRunner(test, Budget.USUAL, Duration.ofMinutes(5), folder, replay),
                 new Options(name -> Optional.ofNullable(options.get(name))),
-                new SeedBatch.Settings(1, 4));
+                new BatchSettings(1, 4));
     }
 
     private static void tick(Sim sim) {

@@ -45,7 +45,7 @@ final class BatchReports {
     /** Receives each run that fails the test, in order. A cheap test without a deadline needs no first report, because its complete report follows soon. */
     void add(RunResult run, Finding finding, Set<FindingId> others, boolean isCostly) {
         similar.computeIfAbsent(finding.id, any -> new SimilarFailures()).add(run);
-        if (finding.runs() == 1 && suitsFirstReport(run) && (isCostly || SearchTime.isLimited(options))) {
+        if (finding.runs() == 1 && suitsFirstReport(run) && (isCostly || options.hasDeadline())) {
             RunBudget budget = RunBudget.of(shrinkBudget, deadline.share(SHRINKING_PERCENT));
             Variants variants = new Variants(runner, budget).avoiding(others);
             Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).ofFirstReport();
@@ -81,7 +81,7 @@ final class BatchReports {
         if (begun == null || traced.isEmpty()) {
             return diagnoser.ofBatch(failed, alike);
         }
-        return (SearchTime.isLimited(options) ? diagnoser.withLoadedClasses() : diagnoser)
+        return (options.hasDeadline() ? diagnoser.withLoadedClasses() : diagnoser)
                 .resume(failed.asEnded(), begun.shrunk(), traced.get(), alike);
     }
 }

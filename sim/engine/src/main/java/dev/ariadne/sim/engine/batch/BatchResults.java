@@ -227,6 +227,11 @@ public final class BatchResults {
                                 : ""));
     }
 
+    /** Returns whether the sweep has not begun, or has faults that it has never tried. */
+    boolean hasUntriedFaults() {
+        return isExploring || sweepObstacle != null;
+    }
+
     /** Returns how far the sweep has come, or why it has not begun. */
     List<String> progressLines() {
         List<String> lines = new ArrayList<>();

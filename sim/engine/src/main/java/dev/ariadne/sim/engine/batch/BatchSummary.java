@@ -11,6 +11,7 @@ import java.util.Optional;
 
 /** Renders the results of a batch: all of them for a file, and for the console only those that the reader can act on. */
 final class BatchSummary {
+    static final String FILE = "report.txt";
 
     private final Runner runner;
     private final BatchResults results;
@@ -21,7 +22,7 @@ final class BatchSummary {
     BatchSummary(Runner runner, BatchResults results, Optional<String> coveragePage) {
         this.runner = runner;
         this.results = results;
-        details = "Coverage: " + coveragePage.orElse(runner.folder.pathOf(SeedBatch.SUMMARY_FILE));
+        details = "Coverage: " + coveragePage.orElse(runner.folder.pathOf(FILE));
     }
 
     private String result() {

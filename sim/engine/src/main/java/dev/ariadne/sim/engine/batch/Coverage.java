@@ -5,6 +5,7 @@ import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
+import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.harness.OperationCounts;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
@@ -151,7 +152,7 @@ public final class Coverage {
     private static boolean mustHappen(String kind, long seeds) {
         return KindInfo.all().stream()
                 .filter(row -> row.kind().name().equals(kind))
-                .allMatch(row -> row.usual() == KindInfo.Usual.NEVER && seeds >= Sources.SWEEP_SEEDS_MIN);
+                .allMatch(row -> row.usual() == KindInfo.Usual.NEVER && seeds >= Sweep.SEEDS_MIN);
     }
 
     /** Returns a phrase that names the file systems, or an empty string if no run had machines. */

@@ -86,7 +86,7 @@ public final class Diagnoser {
         inevitabilityRuns = options.inevitabilityRuns();
         threads = options.threads();
         // The flags of the command line limit only the search.
-        deadline = options.isCommandLine() ? Deadline.none() : SearchTime.deadlineOf(options);
+        deadline = options.isCommandLine() ? Deadline.none() : options.deadline();
     }
 
     /** Declares that the test has threads and no faults, and passes on other seeds. A failure without thread switches can then be a race too. */
@@ -405,7 +405,7 @@ public final class Diagnoser {
         evidence.addAll(conclusion.evidence());
         List<Section> remarks = new ArrayList<>();
         if (failsAgain) {
-            RaceList.stacksOfFailure(shown.asEnded()).or(examined::lastEvents).ifPresent(evidence::add);
+            examined.stacksOfRace().or(examined::lastEvents).ifPresent(evidence::add);
             adviceOnOutages(shown.asEnded().sim()).ifPresent(remarks::add);
             PlanSections.ofDenseRun(shown.asEnded()).ifPresent(remarks::add);
             PlanSections.ofBriefRun(shown.plan()).ifPresent(remarks::add);

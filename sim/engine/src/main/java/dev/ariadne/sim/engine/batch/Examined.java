@@ -1,5 +1,7 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.check.RaceCheck;
+import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.cause.Conclusion;
 import dev.ariadne.sim.engine.cause.Investigation;
@@ -69,6 +71,16 @@ record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Inv
         return investigation
                 .map(begun -> begun.conclude(failure().where(), Frames::isOfUser))
                 .orElse(Conclusion.NONE);
+    }
+
+    /** Returns both stacks if a race has failed the run. */
+    Optional<Section> stacksOfRace() {
+        String evidence = Wording.of(failure().where());
+        return Simulator.of(traced.result().asEnded().sim()).races().races().stream()
+                .map(RaceCheck.Listed::race)
+                .filter(race -> race.subject().equals(evidence))
+                .findFirst()
+                .map(race -> new Section(Section.Kind.REMARK, "The two accesses:", race.stacks()));
     }
 
     /** Lists the simulator's events if no program has recorded an activity, or if a scenario's oracle has found the failure. */

@@ -6,15 +6,11 @@ import dev.ariadne.sim.engine.batch.VerificationSize.Part;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Occurrence;
-import dev.ariadne.sim.engine.report.Diagnosis;
-import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.FindingId;
-import dev.ariadne.sim.engine.run.ProgressLine;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
-import dev.ariadne.sim.engine.run.Search;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.Seeds;
@@ -67,10 +63,11 @@ final class FixVerification {
     private Plan given;
 
     private final Acceptance acceptance;
+    private final VariantSearch variants;
     private final KeptPlans kept;
     private final Deadline deadline;
     private final SearchTime searchTime;
-    private final SeedBatch.Settings declared;
+    private final BatchSettings declared;
     private final RaceList races;
     private final List<String> passed = new ArrayList<>();
     private final List<String> omitted = new ArrayList<>();
@@ -79,7 +76,7 @@ final class FixVerification {
     /** The given plan, in which each missed line is replaced as soon as one of its neighbours has happened. */
     private Plan plan;
 
-    FixVerification(Runner runner, Options options, Plan named, SeedBatch.Settings declared) {
+    FixVerification(Runner runner, Options options, Plan named, BatchSettings declared) {
         this.runner = runner;
         this.options = options;
         this.named = named;
@@ -88,7 +85,8 @@ final class FixVerification {
         given = kept.smallestLike(named, options);
         plan = given;
         acceptance = Acceptance.ofReplay(runner, options, given);
-        deadline = SearchTime.deadlineOf(options);
+        variants = new VariantSearch(runner, options, acceptance);
+        deadline = options.deadline();
         searchTime = new SearchTime(options);
         this.declared = declared;
     }
@@ -131,14 +129,7 @@ final class FixVerification {
         return new SeedBatch(
                 runner,
                 omitsDenseRuns ? options.withDefault(SimOption.DENSE, "false") : options,
-                new SeedBatch.Settings(
-                        declared.from(),
-                        seeds,
-                        declared.regressions(),
-                        declared.sweep(),
-                        declared.guided(),
-                        declared.crashAtEveryDiskCall(),
-                        declared.reachAll() && seeds >= declared.seeds()),
+                declared.withSeeds(seeds),
                 acceptance,
                 searchTime);
     }
@@ -339,7 +330,7 @@ final class FixVerification {
             omitted.forEach(line -> System.out.println("  " + line));
             System.out.println("For the whole search, run the test without " + SimOption.VERIFY + ".");
         }
-        if (batch.outcome().isExploring || batch.outcome().sweepObstacle != null) {
+        if (batch.outcome().hasUntriedFaults()) {
             System.out.println("Not checked: The sweep has not tried all its faults on the changed code. Raise "
                     + SimOption.SEEDS + " until it is complete.");
         }
@@ -366,11 +357,7 @@ final class FixVerification {
     private List<TimedFault> move(TimedFault line, long time) {
         requireTime();
         Sim survey = requirePass(
-                runner.run(
-                        RunSpec.replaying(PlanVariants.forSurvey(plan, line)),
-                        () -> new Trace().withSteps(),
-                        runner.hang),
-                "the test fails with fewer faults than the plan has");
+                PlanVariants.survey(runner, plan, line), "the test fails with fewer faults than the plan has");
         List<TimedFault> neighbours = firstOf(
                 PlanVariants.neighbours(line, time, survey),
                 Part.NEIGHBOURS,
@@ -442,23 +429,20 @@ final class FixVerification {
 
     private void runAll(String part, List<RunSpec> runs, String ifFailed, Consumer<Sim> onPass) {
         requireTime();
-        List<RunResult> failed = new ArrayList<>();
-        ProgressLine progress = runner.progress(runs.size());
-        progress.namePart("verification, part " + part);
-        Search.of(runner, Lists.transform(runs, FixVerification::detecting), run -> {
-                    races.add(run);
-                    if (obstacleIn(run).isEmpty()) {
-                        onPass.accept(run.asEnded().sim());
-                        progress.done(0);
-                    } else {
-                        failed.add(run);
-                    }
-                    return failed.isEmpty();
-                })
-                .startingWhile(() -> !deadline.hasPassed())
-                .run(options.threads(), Trace::new);
-        progress.clear();
-        failed.forEach(run -> requirePass(run, ifFailed));
+        Predicate<RunResult> passes = run -> {
+            races.add(run);
+            boolean hasPassed = obstacleIn(run).isEmpty();
+            if (hasPassed) {
+                onPass.accept(run.asEnded().sim());
+            }
+            return hasPassed;
+        };
+        variants.firstFailure(
+                        "verification, part " + part,
+                        Lists.transform(runs, FixVerification::detecting),
+                        deadline,
+                        passes)
+                .ifPresent(run -> requirePass(run, ifFailed));
         requireTime();
     }
 
@@ -467,13 +451,7 @@ final class FixVerification {
         if (obstacle == null) {
             return run.asEnded().sim();
         }
-        System.out.println(FailureReport.notice(run, runner.folder.test()));
-        Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)
-                .inBatch(acceptance.entries(), deadline)
-                .until(deadline)
-                .ofBatch(run);
-        throw FailureReport.publish(
-                        kept.addTo(diagnosis, number(Knob.SAVED_RANDOM_SEEDS), number(Knob.SAVED_BATCH_RUNS)), runner)
+        throw variants.report(run, deadline, number(Knob.SAVED_RANDOM_SEEDS), number(Knob.SAVED_BATCH_RUNS))
                 .withLine(0, verdict(ifFailed, obstacle));
     }
 

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Lists;
+import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.FaultHistory;
@@ -8,9 +10,11 @@ import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Reseed;
+import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -43,12 +47,13 @@ final class PlanVariants {
                 .orElse(line.at());
     }
 
-    /** Returns the plan whose run shows the other places for a line. A switch stays, because some sites exist only if the plan names such a site. */
-    static Plan forSurvey(Plan plan, TimedFault line) {
-        return Switches.isSwitch(line) ? plan : replacing(plan, line, List.of());
+    /** Performs the run that shows the other places for a line. A switch stays, because some sites exist only if the plan names such a site. */
+    static RunResult survey(Runner runner, Plan plan, TimedFault line) {
+        Plan surveyed = Switches.isSwitch(line) ? plan : replacing(plan, line, List.of());
+        return runner.run(RunSpec.replaying(surveyed), () -> new Trace().withSteps(), runner.hang);
     }
 
-    /** @param survey a run of {@link #forSurvey} that has recorded its steps */
+    /** @param survey the run of {@link #survey} */
     static List<TimedFault> neighbours(TimedFault line, long time, Sim survey) {
         return Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList();
     }

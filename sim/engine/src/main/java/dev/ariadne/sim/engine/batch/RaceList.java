@@ -1,8 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
 import dev.ariadne.sim.check.RaceCheck;
-import dev.ariadne.sim.check.Wording;
-import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.finding.RunId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
@@ -11,7 +9,6 @@ import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -27,16 +24,6 @@ final class RaceList {
 
     RaceList(Runner runner) {
         this.runner = runner;
-    }
-
-    /** Returns both stacks if a race has failed the run. */
-    static Optional<Section> stacksOfFailure(RunResult.Ended failed) {
-        String evidence = Wording.of(Objects.requireNonNull(failed.failure()).where());
-        return Simulator.of(failed.sim()).races().races().stream()
-                .map(RaceCheck.Listed::race)
-                .filter(race -> race.subject().equals(evidence))
-                .findFirst()
-                .map(race -> new Section(Section.Kind.REMARK, "The two accesses:", race.stacks()));
     }
 
     void add(RunResult run) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.SimFailure;
@@ -29,11 +30,8 @@ final class ResultsFile {
     private final Map<String, @Nullable Object> json = new LinkedHashMap<>();
     private final Map<FindingId, FailureJson> failures = new LinkedHashMap<>();
 
-    /** The seeds of a batch: the first seed and the number of seeds of all shards, the shard that ran, and the number of its seeds. */
-    record Selection(long from, long count, Shard shard, long inShard) {}
-
     /** @param copy the path of a second copy, or null */
-    ResultsFile(Runner runner, Selection seeds, BatchResults results, @Nullable Path copy) {
+    ResultsFile(Runner runner, SeedSelection seeds, Shard shard, BatchResults results, @Nullable Path copy) {
         this.runner = runner;
         this.results = results;
         files = new ArrayList<>(List.of(runner.folder.folder().resolve("results.json")));
@@ -47,7 +45,7 @@ final class ResultsFile {
         json.put("test", runner.folder.test());
         json.put("status", totals.failures() > 0 ? "failed" : passed > 0 ? "passed" : "skipped");
         json.put("error", null);
-        json.put("seeds", seeds(seeds));
+        json.put("seeds", seeds(seeds, shard));
         json.put("runs", runs(totals, passed));
         json.put("seconds", Math.round(results.seconds() * 1_000) / 1_000.0);
         json.put("hash", ShardResult.combine(results.hashes));
@@ -73,32 +71,29 @@ final class ResultsFile {
     }
 
     private static Map<String, Object> finding(Finding finding) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("id", finding.id.toString());
-        json.put("severity", finding.isAccepted ? "accepted" : "failure");
-        json.put("summary", finding.first.summary());
-        json.put("runs", finding.runs());
-        json.put("foundBy", finding.origins);
-        return json;
+        return ImmutableMap.of(
+                "id", finding.id.toString(),
+                "severity", finding.isAccepted ? "accepted" : "failure",
+                "summary", finding.first.summary(),
+                "runs", finding.runs(),
+                "foundBy", finding.origins);
     }
 
-    private static Map<String, Long> seeds(Selection selection) {
-        Map<String, Long> seeds = new LinkedHashMap<>();
-        seeds.put("from", selection.from);
-        seeds.put("count", selection.count);
-        seeds.put("shard", (long) selection.shard.index());
-        seeds.put("shards", (long) selection.shard.count());
-        seeds.put("inShard", selection.inShard);
-        return seeds;
+    private static Map<String, Object> seeds(SeedSelection selection, Shard shard) {
+        return ImmutableMap.of(
+                "from", selection.from(),
+                "count", selection.count(),
+                "shard", shard.index(),
+                "shards", shard.count(),
+                "inShard", selection.seeds().size());
     }
 
-    private Map<String, Long> runs(Statistics totals, long passed) {
-        Map<String, Long> runs = new LinkedHashMap<>();
-        runs.put("total", totals.runs());
-        runs.put("passed", passed);
-        runs.put("failed", totals.failures());
-        runs.put("skipped", (long) results.skippedRuns());
-        return runs;
+    private Map<String, Object> runs(Statistics totals, long passed) {
+        return ImmutableMap.of(
+                "total", totals.runs(),
+                "passed", passed,
+                "failed", totals.failures(),
+                "skipped", results.skippedRuns());
     }
 
     /** Records that the batch fails although none of its runs did. */

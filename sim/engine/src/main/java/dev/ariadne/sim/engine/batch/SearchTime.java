@@ -3,7 +3,6 @@ package dev.ariadne.sim.engine.batch;
 import com.google.common.collect.Comparators;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Options;
-import dev.ariadne.sim.option.SimOption;
 import java.time.Duration;
 
 /** Divides the time of a batch between its search and its reports. */
@@ -37,8 +36,8 @@ final class SearchTime {
     private int findings;
 
     SearchTime(Options options) {
-        isLimited = isLimited(options);
-        searchEnd = deadlineOf(options);
+        isLimited = options.hasDeadline();
+        searchEnd = options.deadline();
         // The flag of the command line limits only the search.
         deadline = options.isCommandLine() ? Deadline.none() : searchEnd;
     }
@@ -48,17 +47,6 @@ final class SearchTime {
         this.deadline = deadline;
         isLimited = true;
         searchEnd = deadline;
-    }
-
-    /** Returns the deadline of work that begins now. */
-    static Deadline deadlineOf(Options options) {
-        return Deadline.after(options.time())
-                .or(Deadline.afterCpuTime(options.duration(SimOption.CPU, Options.UNLIMITED)));
-    }
-
-    static boolean isLimited(Options options) {
-        return options.get(SimOption.TIME).isPresent()
-                || options.get(SimOption.CPU).isPresent();
     }
 
     Duration left() {

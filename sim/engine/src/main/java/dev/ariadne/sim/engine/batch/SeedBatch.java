@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the seeds of a test or scenario as the {@link Options} request, saves the results, and explains the failures. */
 public final class SeedBatch {
-    static final String SUMMARY_FILE = "report.txt";
+
     private static final String COVERAGE_PAGE = "coverage.html";
 
     final Runner runner;
@@ -44,7 +44,7 @@ public final class SeedBatch {
 
     final SearchTime time;
     final BatchReports reports;
-    final Settings settings;
+    final BatchSettings settings;
     final Acceptance acceptance;
     final @Nullable ProgressFile progressFile;
     final List<String> savedProgress;
@@ -65,25 +65,11 @@ public final class SeedBatch {
     private @Nullable ResultsFile resultsFile;
     private boolean isStarted;
 
-    /** The settings that the test declares, which options can replace. The annotation {@code SimTest} describes them. */
-    public record Settings(
-            long from,
-            long seeds,
-            List<Long> regressions,
-            boolean sweep,
-            boolean guided,
-            boolean crashAtEveryDiskCall,
-            boolean reachAll) {
-        public Settings(long from, long seeds) {
-            this(from, seeds, List.of(), false, false, false, false);
-        }
-    }
-
-    public SeedBatch(Runner runner, Options options, Settings settings) {
+    public SeedBatch(Runner runner, Options options, BatchSettings settings) {
         this(runner, options, settings, Acceptance.ofSearch(runner, options), new SearchTime(options));
     }
 
-    SeedBatch(Runner runner, Options options, Settings settings, Acceptance acceptance, SearchTime time) {
+    SeedBatch(Runner runner, Options options, BatchSettings settings, Acceptance acceptance, SearchTime time) {
         this.settings = settings;
         this.acceptance = acceptance;
         this.runner = runner;
@@ -110,22 +96,22 @@ public final class SeedBatch {
     }
 
     /** Returns the batch as a part of a test, followed by a part for each failure except the first. */
-    Stream<TestParts.Part> parts() {
+    Stream<TestPart> parts() {
         String name = (shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ")
                 + (seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds")
                 + (regressions() == 0 ? "" : ", " + regressions() + " of them regressions");
         // flatMap is lazy, so the caller requests the further failures only after it has run the batch's own part.
         return Stream.of(true, false)
-                .flatMap(first -> first ? Stream.of(new TestParts.Part(name, this::check)) : furtherFailures());
+                .flatMap(first -> first ? Stream.of(new TestPart(name, this::check)) : furtherFailures());
     }
 
-    private synchronized Stream<TestParts.Part> furtherFailures() {
+    private synchronized Stream<TestPart> furtherFailures() {
         if (outcome == null && isStarted) {
             return Stream.empty(); // the batch was interrupted or rejected
         }
         return failures().stream().skip(1).map(finding -> {
             RunResult run = finding.failedRun();
-            return new TestParts.Part("seed " + run.seed() + ": " + run.headline(), () -> {
+            return new TestPart("seed " + run.seed() + ": " + run.headline(), () -> {
                 throw forConsole(finding);
             });
         });
@@ -177,11 +163,7 @@ public final class SeedBatch {
         }
         save(results);
         Path copy = resultFolder == null ? null : resultFolder.resolve(id().stem(shard) + ".json");
-        resultsFile = new ResultsFile(
-                runner,
-                new ResultsFile.Selection(selection.from(), selection.count(), shard, seeds.size()),
-                results,
-                copy);
+        resultsFile = new ResultsFile(runner, selection, shard, results, copy);
         resultsFile.write();
         writeCoveragePage(Optional.empty());
         return results;
@@ -258,7 +240,8 @@ public final class SeedBatch {
             throw failure;
         } finally {
             runner.folder.write(
-                    SUMMARY_FILE, String.join("\n", Iterables.concat(summary().whole(), appendix)) + "\n");
+                    BatchSummary.FILE,
+                    String.join("\n", Iterables.concat(summary().whole(), appendix)) + "\n");
         }
         if (failures().isEmpty() || printsStatistics) {
             List<String> lines =

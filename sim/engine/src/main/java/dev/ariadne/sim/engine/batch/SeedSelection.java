@@ -19,11 +19,11 @@ import java.util.Optional;
  */
 record SeedSelection(List<Long> seeds, List<Long> regressions, long from, long count, boolean mustReachAll) {
     /** Unless the options name particular seeds or the test depends on its own, each resumed job takes the seeds that follow those of the previous job. */
-    static SeedSelection of(SeedBatch.Settings settings, Options options, String test, SweepProgress progress) {
+    static SeedSelection of(BatchSettings settings, Options options, String test, SweepProgress progress) {
         Shard shard = options.shard();
         Optional<String> requested = options.get(SimOption.SEEDS);
         boolean mustReachAll =
-                settings.reachAll() && requested.isEmpty() && !SearchTime.isLimited(options) && shard.equals(Shard.ALL);
+                settings.reachAll() && requested.isEmpty() && !options.hasDeadline() && shard.equals(Shard.ALL);
         boolean advances = !mustReachAll && !requested.orElse("").contains("..");
         long first = settings.from() + (advances ? progress.usedSeeds() : 0);
         // Every shard runs the regression seeds, so that no single job can pass although a known bug is back.

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Selects the sources of a batch's runs from the test's settings and the options. */
 final class Sources {
-    /** A smaller batch has only random seeds. */
-    static final int SWEEP_SEEDS_MIN = 8;
 
     /** Supplies the runs of all sources, as the runner performs them. */
     final RunModifier runs;
@@ -113,7 +111,7 @@ final class Sources {
         return sweeps && batch.runner.isUsersTest() ? Share.HALF : Share.FEW;
     }
 
-    static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {
+    static boolean isCrashTest(BatchSettings settings, Options options, String test) {
         boolean crashes = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());
         // A build may turn guidance on for all tests, including those that declare a crash test.
         if (crashes && options.isGuided(settings.guided()) && (settings.guided() || !settings.crashAtEveryDiskCall())) {
@@ -132,8 +130,8 @@ final class Sources {
             return "it is turned off";
         } else if (batch.selection.seeds().size()
                         - batch.selection.regressions().size()
-                < SWEEP_SEEDS_MIN) {
-            return "it needs at least " + SWEEP_SEEDS_MIN + " seeds"
+                < Sweep.SEEDS_MIN) {
+            return "it needs at least " + Sweep.SEEDS_MIN + " seeds"
                     + (options.shard().equals(Shard.ALL) ? "" : " in each shard");
         }
         return null;

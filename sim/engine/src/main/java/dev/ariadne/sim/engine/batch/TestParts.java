@@ -71,9 +71,6 @@ public final class TestParts {
     private final Acceptance acceptance;
     private @Nullable SeedBatch batch;
 
-    /** A part of a test. Its body throws a {@code SimFailure} if the part fails. */
-    public record Part(String name, Runnable body) {}
-
     /** @param testClass the class next to which the test's resources are */
     public TestParts(Runner runner, Options options, Class<?> testClass) {
         this.runner = runner;
@@ -90,7 +87,7 @@ public final class TestParts {
     }
 
     /** @param plans the resources with plans that run before the batch */
-    public Stream<Part> list(Supplier<SeedBatch.Settings> settings, List<String> plans) {
+    public Stream<TestPart> list(Supplier<BatchSettings> settings, List<String> plans) {
         String faults = options.get(SimOption.FAULTS).orElse(null);
 
         String plan = options.get(SimOption.PLAN).orElse(null);
@@ -99,23 +96,23 @@ public final class TestParts {
         String verified = options.get(SimOption.VERIFY).orElse(null);
         OptionCheck.rejectOptionsWithoutTheirReplay(options);
         if (verified != null) {
-            return Stream.of(new Part(
+            return Stream.of(new TestPart(
                     "fix of " + verified,
                     () -> new FixVerification(runner, options, options.plan(SimOption.VERIFY, verified), settings.get())
                             .check()));
         } else if (plan != null) {
-            return Stream.of(new Part("plan " + plan, () -> replayFile(plan)));
+            return Stream.of(new TestPart("plan " + plan, () -> replayFile(plan)));
         } else if (repeated != null) {
             return Seeds.parse("-Dsim.repeat", repeated, REPLAYED_MAX).stream()
-                    .map(seed -> new Part("seed " + seed + " twice", () -> repeat(seed)));
+                    .map(seed -> new TestPart("seed " + seed + " twice", () -> repeat(seed)));
         } else if (replayed != null) {
             return Seeds.parse("-Dsim.seed", replayed, REPLAYED_MAX).stream()
-                    .map(seed -> new Part("seed " + seed, () -> replaySeed(seed, faults)));
+                    .map(seed -> new TestPart("seed " + seed, () -> replaySeed(seed, faults)));
         }
         batch = new SeedBatch(runner, options, settings.get());
         folder.clear();
         return Stream.concat(
-                plans.stream().map(name -> new Part("plan " + name, () -> replayResource(name))), batch.parts());
+                plans.stream().map(name -> new TestPart("plan " + name, () -> replayResource(name))), batch.parts());
     }
 
     /** Returns the totals of the batch, or nothing if no batch has run. */
@@ -182,8 +179,8 @@ public final class TestParts {
         Sim sim = replay(
                 plan.seed(), plan, stem, replay.with(SimOption.PLAN, folder.pathOf(stem + ".plan")), Optional.of(file));
         if (SavedPlans.isOfOtherVersion(plan)) {
-            int variants = new VariantSearch(runner, options, acceptance, name)
-                    .run(SavedPlans.withAbsoluteTimes(plan, sim), sim);
+            int variants = new VariantSearch(runner, options, acceptance)
+                    .run(name, SavedPlans.withAbsoluteTimes(plan, sim), sim);
             System.out.println(folder.test() + ": " + name
                     + " comes from another version, so its threads may run in another order. Ariadne also tried "
                     + Quantities.count(variants, "variant") + ".");

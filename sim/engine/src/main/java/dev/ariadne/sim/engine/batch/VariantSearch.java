@@ -19,37 +19,24 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
-/**
- * Runs the {@linkplain PlanVariants variants} of a regression plan that another version of Ariadne has saved. Such a plan may have all its faults and
- * still miss its bug, because its threads can run in another order.
- */
-final class VariantSearch {
-    private final Runner runner;
-    private final Options options;
-    private final Acceptance acceptance;
-    private final String name;
-
-    VariantSearch(Runner runner, Options options, Acceptance acceptance, String name) {
-        this.runner = runner;
-        this.options = options;
-        this.acceptance = acceptance;
-        this.name = name;
-    }
-
+/** Runs the {@linkplain PlanVariants variants} of a saved plan that passes, and reports the first one that fails. */
+record VariantSearch(Runner runner, Options options, Acceptance acceptance) {
     /**
-     * Returns the number of variants that have run.
+     * Tries the variants of a regression plan that another version of Ariadne has saved, and returns their number. Such a plan may have all its faults
+     * and still miss its bug, because its threads can run in another order.
      *
      * @throws SimFailure if a variant fails
      */
-    int run(Plan plan, Sim replay) {
+    int run(String name, Plan plan, Sim replay) {
         VerificationSize size = VerificationSize.of(replay);
         List<Plan> variants = new ArrayList<>();
         for (TimedFault line : PlanVariants.linesToMove(plan, replay).toList()) {
-            RunResult survey = runner.run(
-                    RunSpec.replaying(PlanVariants.forSurvey(plan, line)), () -> new Trace().withSteps(), runner.hang);
-            if (fails(survey)) {
-                throw report(survey);
+            RunResult survey = PlanVariants.survey(runner, plan, line);
+            if (!passes(survey)) {
+                throw report(name, survey);
             }
             List<TimedFault> neighbours = PlanVariants.neighbours(
                     line, PlanVariants.timeOf(line, replay), survey.asEnded().sim());
@@ -58,37 +45,49 @@ final class VariantSearch {
                     .forEach(other -> variants.add(PlanVariants.replacing(plan, line, List.of(other))));
         }
         variants.addAll(PlanVariants.reseeded(plan, size.limit(Part.OTHER_DELAYS, PlanVariants.RESEEDS)));
-
-        List<RunResult> failed = new ArrayList<>();
-        ProgressLine progress = runner.progress(variants.size());
-        progress.namePart("variants of " + name);
-        Search.of(runner, Lists.transform(variants, RunSpec::replaying), run -> {
-                    progress.done(0);
-                    if (fails(run)) {
-                        failed.add(run);
-                    }
-                    return failed.isEmpty();
-                })
-                .run(options.threads(), Trace::new);
-        progress.clear();
-        if (!failed.isEmpty()) {
-            throw report(failed.get(0));
+        List<RunSpec> runs = Lists.transform(variants, RunSpec::replaying);
+        Optional<RunResult> failed = firstFailure("variants of " + name, runs, Deadline.none(), this::passes);
+        if (failed.isPresent()) {
+            throw report(name, failed.get());
         }
         return variants.size();
     }
 
-    private boolean fails(RunResult run) {
-        return run.failure() != null && !acceptance.acceptsFailureOf(run);
+    private boolean passes(RunResult run) {
+        return run.failure() == null || acceptance.acceptsFailureOf(run);
     }
 
-    private SimFailure report(RunResult run) {
+    /** @param part names the runs in the progress line */
+    Optional<RunResult> firstFailure(String part, List<RunSpec> runs, Deadline deadline, Predicate<RunResult> passes) {
+        List<RunResult> failed = new ArrayList<>();
+        ProgressLine progress = runner.progress(runs.size());
+        progress.namePart(part);
+        Search.of(runner, runs, run -> {
+                    if (passes.test(run)) {
+                        progress.done(0);
+                    } else {
+                        failed.add(run);
+                    }
+                    return failed.isEmpty();
+                })
+                .startingWhile(() -> !deadline.hasPassed())
+                .run(options.threads(), Trace::new);
+        progress.clear();
+        return failed.stream().findFirst();
+    }
+
+    private SimFailure report(String name, RunResult run) {
+        return report(run, options.deadline(), 0, 0)
+                .withLine(0, name + " comes from another version. The plan passes, but one of its variants fails.");
+    }
+
+    /** Diagnoses a failed run, and keeps its plan together with the numbers of seeds and runs that a verification needs. */
+    SimFailure report(RunResult run, Deadline deadline, long randomSeeds, long batchRuns) {
         System.out.println(FailureReport.notice(run, runner.folder.test()));
-        Deadline deadline = SearchTime.deadlineOf(options);
         Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)
                 .inBatch(acceptance.entries(), deadline)
                 .until(deadline)
                 .ofBatch(run);
-        return FailureReport.publish(new KeptPlans(runner).addTo(diagnosis, 0, 0), runner)
-                .withLine(0, name + " comes from another version. The plan passes, but one of its variants fails.");
+        return FailureReport.publish(new KeptPlans(runner).addTo(diagnosis, randomSeeds, batchRuns), runner);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Costs;
@@ -27,7 +28,7 @@ record VerificationSize(long runs) {
         NEW_SEEDS(10, 2),
 
         /** Counts seeds, each of which adds about two runs to a search. The minimum is the smallest search that has a sweep. */
-        SEARCH(25, Sources.SWEEP_SEEDS_MIN);
+        SEARCH(25, Sweep.SEEDS_MIN);
 
         private final int percent;
         private final int min;

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Tries each requested fault at each step of a program. The {@linkplain dev.ariadne.sim.engine.search package's note} explains the algorithm. */
 public final class Sweep {
+    /** A smaller batch has only random seeds. */
+    public static final int SEEDS_MIN = 8;
+
     /** All runs use one seed after this many runs have missed their steps, if they are also more than one in {@link #MISSES_ONE_IN}. */
     private static final int MISSES_MIN = 2;
 

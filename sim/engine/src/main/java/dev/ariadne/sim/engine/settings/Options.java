@@ -145,6 +145,15 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
         return duration(SimOption.TIME, UNLIMITED);
     }
 
+    /** Returns the deadline of work that begins now. */
+    public Deadline deadline() {
+        return Deadline.after(time()).or(Deadline.afterCpuTime(duration(SimOption.CPU, UNLIMITED)));
+    }
+
+    public boolean hasDeadline() {
+        return get(SimOption.TIME).isPresent() || get(SimOption.CPU).isPresent();
+    }
+
     public Duration duration(SimOption option, Duration byDefault) {
         String text = get(option, SimOption.Type.DURATION).orElse(null);
         if (text != null && !text.matches("\\d{1,9}[smh]")) {
