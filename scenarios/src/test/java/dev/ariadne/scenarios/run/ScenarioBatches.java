@@ -12,7 +12,7 @@ import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.steps.StepScenario;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
-import dev.ariadne.sim.engine.batch.TestParts;
+import dev.ariadne.sim.engine.replay.TestParts;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;

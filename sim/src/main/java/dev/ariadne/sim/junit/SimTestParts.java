@@ -4,7 +4,7 @@ import com.google.common.primitives.Longs;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.batch.TestPart;
-import dev.ariadne.sim.engine.batch.TestParts;
+import dev.ariadne.sim.engine.replay.TestParts;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SeedRunner;

@@ -2,9 +2,9 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.FailureType;
-import dev.ariadne.sim.engine.batch.Diagnoser;
-import dev.ariadne.sim.engine.batch.KeptPlans;
 import dev.ariadne.sim.engine.cause.Cause;
+import dev.ariadne.sim.engine.diagnosis.Diagnoser;
+import dev.ariadne.sim.engine.diagnosis.KeptPlans;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.SimFailure;

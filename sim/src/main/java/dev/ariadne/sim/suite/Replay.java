@@ -1,7 +1,7 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.engine.batch.BatchSettings;
-import dev.ariadne.sim.engine.batch.TestParts;
+import dev.ariadne.sim.engine.replay.TestParts;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.DebuggedTest;
 import dev.ariadne.sim.junit.launch.SelectedTest;

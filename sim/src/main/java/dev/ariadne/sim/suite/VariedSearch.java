@@ -1,6 +1,6 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.engine.batch.Diagnoser;
+import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;

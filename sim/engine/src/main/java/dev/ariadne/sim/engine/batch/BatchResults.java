@@ -47,7 +47,7 @@ public final class BatchResults {
     final BatchTally tally = new BatchTally();
     final Coverage coverage = new Coverage();
     final NotChecked notChecked;
-    final RaceList races;
+    public final RaceList races;
     final EffectsReport effects = new EffectsReport();
 
     /** A line with the seed and the hash of each run. */
@@ -82,7 +82,7 @@ public final class BatchResults {
     String sweepObstacle;
 
     /** The parts of the search that the time limit has prevented. */
-    final List<String> omissions = new ArrayList<>();
+    public final List<String> omissions = new ArrayList<>();
 
     /** The failures of an earlier job that this job has not repeated. */
     List<Plan> unrepeated = List.of();
@@ -228,7 +228,7 @@ public final class BatchResults {
     }
 
     /** Returns whether the sweep has not begun, or has faults that it has never tried. */
-    boolean hasUntriedFaults() {
+    public boolean hasUntriedFaults() {
         return isExploring || sweepObstacle != null;
     }
 
@@ -280,8 +280,7 @@ public final class BatchResults {
     }
 
     /** Returns why a batch without failures does not pass, or null if it passes. */
-    @Nullable
-    String gap(boolean mustReachAll) {
+    public @Nullable String gap(boolean mustReachAll) {
         BatchReport report = tally.report();
         String inSeeds = " in " + count(statistics.runs());
         Optional<String> objection = objection();

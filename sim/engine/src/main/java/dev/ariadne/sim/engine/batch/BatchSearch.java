@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.base.Ascii;
+import dev.ariadne.sim.engine.diagnosis.BatchReports;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.finding.Occurrence;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Renders the results of a batch: all of them for a file, and for the console only those that the reader can act on. */
-final class BatchSummary {
+public final class BatchSummary {
     static final String FILE = "report.txt";
 
     private final Runner runner;
@@ -84,7 +84,7 @@ final class BatchSummary {
     }
 
     /** Returns the lines that end the output of a failed test. Build tools print them twice, so the coverage has only one line. */
-    List<String> ending() {
+    public List<String> ending() {
         List<String> lines = findings();
         List<String> coverage = coverage(/* namesHandlers= */ false);
         if (!coverage.isEmpty()) {

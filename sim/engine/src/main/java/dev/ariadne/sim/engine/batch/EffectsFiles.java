@@ -37,7 +37,7 @@ import java.util.zip.GZIPOutputStream;
  * Saves learned effects next to the reports. A file lists the inputs of the learning run, and has a key that covers their contents and the
  * {@linkplain TestChecksums test}. The file is only a cache: its key also covers Ariadne's own classes, so no other version reads the effects.
  */
-final class EffectsFiles implements SavedEffects {
+public final class EffectsFiles implements SavedEffects {
     private static final ObjectInputFilter CLASSES = ObjectInputFilter.Config.createFilter(Table.class.getPackageName()
             + ".**;" + ImmutableList.class.getPackageName() + ".*;java.lang.*;java.math.*;java.time.*;java.util.*;!*");
 
@@ -47,7 +47,7 @@ final class EffectsFiles implements SavedEffects {
     private final Options options;
     private final long startMillis = System.currentTimeMillis();
 
-    EffectsFiles(Runner runner, Options options) {
+    public EffectsFiles(Runner runner, Options options) {
         this.runner = runner;
         this.options = options;
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Collects the data races of several runs, one for each field. */
-final class RaceList {
+public final class RaceList {
     private final Runner runner;
     private final Map<String, Entry> entries = new TreeMap<>();
     private int checkedRuns;
@@ -22,11 +22,11 @@ final class RaceList {
 
     private record Entry(RaceCheck.Listed listed, RunId run) {}
 
-    RaceList(Runner runner) {
+    public RaceList(Runner runner) {
         this.runner = runner;
     }
 
-    void add(RunResult run) {
+    public void add(RunResult run) {
         if (run instanceof RunResult.Ended ended) {
             RaceCheck check = Simulator.of(ended.sim()).races();
             checkedRuns += check.hasDetector() ? 1 : 0;
@@ -35,7 +35,7 @@ final class RaceList {
         }
     }
 
-    void addAll(RaceList other) {
+    public void addAll(RaceList other) {
         other.entries.values().forEach(this::add);
     }
 
@@ -54,7 +54,7 @@ final class RaceList {
     }
 
     /** Returns the stacks and the replay command of each selected race. */
-    List<String> describe(Predicate<RaceCheck.Listed> isSelected) {
+    public List<String> describe(Predicate<RaceCheck.Listed> isSelected) {
         List<String> lines = new ArrayList<>();
         for (Entry entry : entries.values()) {
             if (isSelected.test(entry.listed)) {

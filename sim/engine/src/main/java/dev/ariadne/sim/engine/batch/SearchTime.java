@@ -6,7 +6,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import java.time.Duration;
 
 /** Divides the time of a batch between its search and its reports. */
-final class SearchTime {
+public final class SearchTime {
     /** A complete report usually costs as much as this number of the search's runs. */
     private static final int RUNS_PER_REPORT = 30;
 
@@ -35,7 +35,7 @@ final class SearchTime {
     private int runs;
     private int findings;
 
-    SearchTime(Options options) {
+    public SearchTime(Options options) {
         isLimited = options.hasDeadline();
         searchEnd = options.deadline();
         // The flag of the command line limits only the search.
@@ -54,7 +54,7 @@ final class SearchTime {
     }
 
     /** Returns whether the search must start no further run. Any thread may call this method. */
-    boolean isUp() {
+    public boolean isUp() {
         return left().isZero();
     }
 

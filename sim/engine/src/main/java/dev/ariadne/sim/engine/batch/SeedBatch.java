@@ -1,6 +1,9 @@
 package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.engine.diagnosis.BatchReports;
+import dev.ariadne.sim.engine.diagnosis.Diagnoser;
+import dev.ariadne.sim.engine.diagnosis.KeptPlans;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.report.CoveragePage;
@@ -44,7 +47,7 @@ public final class SeedBatch {
 
     final SearchTime time;
     final BatchReports reports;
-    final BatchSettings settings;
+    public final BatchSettings settings;
     final Acceptance acceptance;
     final @Nullable ProgressFile progressFile;
     final List<String> savedProgress;
@@ -69,7 +72,7 @@ public final class SeedBatch {
         this(runner, options, settings, Acceptance.ofSearch(runner, options), new SearchTime(options));
     }
 
-    SeedBatch(Runner runner, Options options, BatchSettings settings, Acceptance acceptance, SearchTime time) {
+    public SeedBatch(Runner runner, Options options, BatchSettings settings, Acceptance acceptance, SearchTime time) {
         this.settings = settings;
         this.acceptance = acceptance;
         this.runner = runner;
@@ -96,7 +99,7 @@ public final class SeedBatch {
     }
 
     /** Returns the batch as a part of a test, followed by a part for each failure except the first. */
-    Stream<TestPart> parts() {
+    public Stream<TestPart> parts() {
         String name = (shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ")
                 + (seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds")
                 + (regressions() == 0 ? "" : ", " + regressions() + " of them regressions");
@@ -123,7 +126,7 @@ public final class SeedBatch {
     }
 
     /** Returns the totals of the runs, or nothing if the batch has not run. */
-    synchronized Optional<Statistics> statistics() {
+    public synchronized Optional<Statistics> statistics() {
         return Optional.ofNullable(outcome).map(BatchResults::statistics);
     }
 
@@ -135,7 +138,7 @@ public final class SeedBatch {
                 .map(runner.folder::pathOf);
     }
 
-    synchronized BatchResults outcome() {
+    public synchronized BatchResults outcome() {
         return outcome == null ? run(this::announce) : outcome;
     }
 
@@ -253,7 +256,7 @@ public final class SeedBatch {
         }
     }
 
-    BatchSummary summary() {
+    public BatchSummary summary() {
         return new BatchSummary(runner, outcome(), coveragePage());
     }
 

@@ -1,6 +1,6 @@
 /**
  * Chooses the runs of a search. This note follows a test from its annotation to its first failing run; the note of the package
- * {@code batch} continues from there to the report. This package only plans runs, and the package {@code run} performs them.
+ * {@code diagnosis} continues from there to the report. This package only plans runs, and the package {@code run} performs them.
  *
  * <h2>Goal</h2>
  *

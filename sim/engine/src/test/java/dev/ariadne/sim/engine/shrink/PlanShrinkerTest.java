@@ -2,7 +2,7 @@ package dev.ariadne.sim.engine.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.engine.batch.Diagnoser;
+import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.run.CompletePlans;
 import dev.ariadne.sim.engine.run.OutputFolder;

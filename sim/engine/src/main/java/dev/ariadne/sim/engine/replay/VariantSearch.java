@@ -1,8 +1,10 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.replay;
 
 import com.google.common.collect.Lists;
-import dev.ariadne.sim.engine.batch.VerificationSize.Part;
+import dev.ariadne.sim.engine.diagnosis.Diagnoser;
+import dev.ariadne.sim.engine.diagnosis.KeptPlans;
 import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.replay.VerificationSize.Part;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.SimFailure;

@@ -1,8 +1,17 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.replay;
 
 import com.google.common.collect.Iterables;
 import com.google.common.io.Files;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
+import dev.ariadne.sim.engine.batch.BatchSettings;
+import dev.ariadne.sim.engine.batch.EffectsFiles;
+import dev.ariadne.sim.engine.batch.FindingLines;
+import dev.ariadne.sim.engine.batch.NotChecked;
+import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.TestPart;
+import dev.ariadne.sim.engine.diagnosis.Diagnoser;
+import dev.ariadne.sim.engine.diagnosis.KeptPlans;
+import dev.ariadne.sim.engine.diagnosis.SecondRun;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.finding.Occurrence;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import dev.ariadne.sim.engine.cause.ListedFault;
 import dev.ariadne.sim.engine.cause.Section;

@@ -1,11 +1,16 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.replay;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
-import dev.ariadne.sim.engine.batch.VerificationSize.Part;
+import dev.ariadne.sim.engine.batch.BatchSettings;
+import dev.ariadne.sim.engine.batch.RaceList;
+import dev.ariadne.sim.engine.batch.SearchTime;
+import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.diagnosis.KeptPlans;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Occurrence;
+import dev.ariadne.sim.engine.replay.VerificationSize.Part;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;

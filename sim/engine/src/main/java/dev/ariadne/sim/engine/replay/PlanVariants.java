@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.replay;
 
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.engine.run.RunResult;

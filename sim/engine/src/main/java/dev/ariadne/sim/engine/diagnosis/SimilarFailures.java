@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.engine.run.RunResult;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.check.Wording;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import com.google.common.collect.ImmutableSet;
 import dev.ariadne.sim.agent.Jdwp;
@@ -105,7 +105,7 @@ public final class Diagnoser {
     }
 
     /** Declares the other findings of the failure's batch, and the deadline after which that batch starts no run at all. */
-    Diagnoser inBatch(Set<FindingId> others, Deadline ofBatch) {
+    public Diagnoser inBatch(Set<FindingId> others, Deadline ofBatch) {
         otherFindings = others;
         lastRun = ofBatch;
         return this;
@@ -176,7 +176,7 @@ public final class Diagnoser {
     }
 
     /** Returns the common prefix of the names of a failure's files. */
-    static String stemOf(RunResult failed) {
+    public static String stemOf(RunResult failed) {
         Plan plan = failed.given();
         return failed.seed()
                 + (plan == null
@@ -232,7 +232,7 @@ public final class Diagnoser {
      *
      * @param command the command that replays the run
      */
-    Diagnosis ofReplay(TracedRun replayed, String stem, ReplayLine command) {
+    public Diagnosis ofReplay(TracedRun replayed, String stem, ReplayLine command) {
         return runner.withPurpose(
                 PURPOSE,
                 () -> diagnoseBriefPlan(replayed.result(), stem, new SimilarFailures())

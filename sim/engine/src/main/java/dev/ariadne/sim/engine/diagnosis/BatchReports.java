@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each finding a {@link FirstReport} during the search, and completes that report after the search. */
-final class BatchReports {
+public final class BatchReports {
     /** The share of the remaining time in which a first report may shrink. A larger share leaves less time to find a second bug. */
     private static final int SHRINKING_PERCENT = 50;
 
@@ -35,7 +35,7 @@ final class BatchReports {
 
     private final Map<FindingId, SimilarFailures> similar = new LinkedHashMap<>();
 
-    BatchReports(Runner runner, Options options, Deadline deadline) {
+    public BatchReports(Runner runner, Options options, Deadline deadline) {
         this.runner = runner;
         this.options = options;
         this.deadline = deadline;
@@ -43,7 +43,7 @@ final class BatchReports {
     }
 
     /** Receives each run that fails the test, in order. A cheap test without a deadline needs no first report, because its complete report follows soon. */
-    void add(RunResult run, Finding finding, Set<FindingId> others, boolean isCostly) {
+    public void add(RunResult run, Finding finding, Set<FindingId> others, boolean isCostly) {
         similar.computeIfAbsent(finding.id, any -> new SimilarFailures()).add(run);
         if (finding.runs() == 1 && suitsFirstReport(run) && (isCostly || options.hasDeadline())) {
             RunBudget budget = RunBudget.of(shrinkBudget, deadline.share(SHRINKING_PERCENT));
@@ -58,13 +58,12 @@ final class BatchReports {
     }
 
     /** Returns the task that writes a run's first report if {@link #add} has selected the run by then, or null if the run needs no report. */
-    @Nullable
-    Runnable followUpOf(RunResult run) {
+    public @Nullable Runnable followUpOf(RunResult run) {
         return suitsFirstReport(run) ? () -> Optional.ofNullable(first.get(run)).ifPresent(FirstReport::begin) : null;
     }
 
     /** @param end the end of this report's share of the time */
-    Diagnosis complete(Finding finding, Set<FindingId> others, Deadline end) {
+    public Diagnosis complete(Finding finding, Set<FindingId> others, Deadline end) {
         RunResult failed = finding.failedRun();
         SimilarFailures alike = similar.getOrDefault(finding.id, new SimilarFailures());
         Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options)

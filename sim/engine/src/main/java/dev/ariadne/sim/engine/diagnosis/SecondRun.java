@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.engine.report.TracedRun;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.replay;
 
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.harness.Sim;

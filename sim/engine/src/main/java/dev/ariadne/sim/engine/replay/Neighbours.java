@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.replay;
 
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.harness.Sim;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.engine.batch;
+package dev.ariadne.sim.engine.diagnosis;
 
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.engine.cause.Cause;
@@ -24,12 +24,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the plans for {@link FixVerification} beside the folders of the tests, because each batch empties its own folder. */
+/** Keeps the plans for the verification of a fix beside the folders of the tests, because each batch empties its own folder. */
 public final class KeptPlans {
-    static final String LABEL = "Verify";
+    public static final String LABEL = "Verify";
 
     /** Ends the name of a plan that a verification has renewed. Such a plan names a finding, but has never shown it. */
-    static final String RENEWED = "-renewed";
+    public static final String RENEWED = "-renewed";
 
     private final Runner runner;
     private final OutputFolder folder;
@@ -71,7 +71,7 @@ public final class KeptPlans {
     }
 
     /** Returns whether a race concerns the data of a plan's failure. */
-    Predicate<Race> isOnDataOf(Plan given, Options options) {
+    public Predicate<Race> isOnDataOf(Plan given, Options options) {
         List<String> names = Stream.concat(Stream.of(given), keptLike(given, options))
                 .flatMap(plan -> Splitter.on(',').omitEmptyStrings().splitToStream(plan.knob(Knob.SAVED_RACING_DATA)))
                 .toList();
@@ -80,20 +80,20 @@ public final class KeptPlans {
     }
 
     /** Returns the path of the written file. */
-    String write(String stem, Plan plan) {
+    public String write(String stem, Plan plan) {
         folder.write(nameOf(stem), PlanText.write(plan));
         return folder.pathOf(nameOf(stem));
     }
 
     /** Returns the path of a kept plan, if there is one. */
-    Optional<String> find(String stem) {
+    public Optional<String> find(String stem) {
         return Optional.of(nameOf(stem))
                 .filter(name -> Files.exists(folder.folder().resolve(name)))
                 .map(folder::pathOf);
     }
 
     /** Returns the plan with the fewest faults among the given one, and the kept ones for the same finding and seed. */
-    Plan smallestLike(Plan given, Options options) {
+    public Plan smallestLike(Plan given, Options options) {
         return keptLike(given, options)
                 .reduce(
                         given,
@@ -113,7 +113,7 @@ public final class KeptPlans {
                         && FindingId.of(kept).equals(FindingId.of(given)));
     }
 
-    String command(String path) {
+    public String command(String path) {
         return runner.replay.with(SimOption.VERIFY, path).text();
     }
 
