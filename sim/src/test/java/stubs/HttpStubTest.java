@@ -34,7 +34,13 @@ class HttpStubTest {
     }
 
     private static List<Map<String, String>> rows(Sim sim) {
-        return Simulator.of(sim).stores().get("provider").tables().get(0).rows();
+        return Simulator.of(sim)
+                .effects()
+                .stores
+                .get("provider")
+                .tables()
+                .get(0)
+                .rows();
     }
 
     @SimTest(seeds = 1)

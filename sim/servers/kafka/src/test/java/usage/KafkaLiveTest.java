@@ -97,7 +97,7 @@ class KafkaLiveTest {
     }
 
     private static List<String> tables(Sim sim) {
-        return Simulator.of(sim).stores().get("kafka").tables().stream()
+        return Simulator.of(sim).effects().stores.get("kafka").tables().stream()
                 .map(table -> table.name() + table.rows())
                 .toList();
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the tables that the check of effects receives, and the commits that its report names. */
 class StoreTest extends NeedsMySql {
     private static List<String> tables(Sim sim) {
-        return Simulator.of(sim).stores().get("db").tables().stream()
+        return Simulator.of(sim).effects().stores.get("db").tables().stream()
                 .map(table -> table.name() + table.key() + table.references() + table.rows())
                 .toList();
     }
@@ -47,7 +47,7 @@ class StoreTest extends NeedsMySql {
         db.execute("alter table item add c int; insert into item values (9, 1, 2)");
         assertThat(tables(sim)).contains("item[b, a]{a=shop.Order}[{a=9, b=1, c=2}]");
         db.execute("create table shop.part (x int, y int, foreign key (y, x) references app.item (b, a))");
-        assertThat(Simulator.of(sim).stores().get("db").tables().stream()
+        assertThat(Simulator.of(sim).effects().stores.get("db").tables().stream()
                         .flatMap(table -> table.foreignKeys().stream()))
                 .map(key -> key.columns() + key.table() + key.targets())
                 .containsExactly("[y, x]item[b, a]");

@@ -15,7 +15,7 @@ import java.util.List;
 @NeedsPostgres
 class StoreTest {
     static List<String> tables(Sim sim, String store) {
-        return Simulator.of(sim).stores().get(store).tables().stream()
+        return Simulator.of(sim).effects().stores.get(store).tables().stream()
                 .map(table -> table.name() + table.key() + table.references() + table.rows())
                 .toList();
     }
@@ -60,7 +60,7 @@ class StoreTest {
                 create table part partition of shop.purchase for values in (1);
                 create table item (id int primary key, code text unique, next text references item (code), previous int references item,
                     t int, p int, q int, foreign key (p, t) references shop.purchase (id, tenant), foreign key (t, q) references part)""");
-        assertThat(Simulator.of(sim).stores().get("db").tables().get(0).foreignKeys())
+        assertThat(Simulator.of(sim).effects().stores.get("db").tables().get(0).foreignKeys())
                 .map(key -> key.columns() + key.table() + key.targets())
                 .containsExactlyInAnyOrder(
                         "[next]item[code]", "[p, t]shop.purchase[id, tenant]", "[t, q]shop.purchase[tenant, id]");

@@ -164,7 +164,7 @@ final class Participants {
     }
 
     <T extends @Nullable Object> T call(Client.Query<T> query, Object testCode) {
-        sim.simulator.beforeNetworkQuery();
+        ServerHarness.of(sim).beforeNetworkQuery();
         List<T> result = new ArrayList<>();
         client(null, client -> result.add(query.call(client)), testCode);
         run(null, false); // a call between adding a workload and running it prepares the data

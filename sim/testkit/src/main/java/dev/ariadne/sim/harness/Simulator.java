@@ -16,16 +16,12 @@ import dev.ariadne.sim.check.ProgramChecks;
 import dev.ariadne.sim.check.RaceCheck;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.disk.DiskModel;
-import dev.ariadne.sim.effects.DataStore;
-import dev.ariadne.sim.effects.compare.EffectsCheck;
-import dev.ariadne.sim.effects.compare.EffectsSummary;
 import dev.ariadne.sim.machine.Inventory;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.machine.ProgramFiles;
 import dev.ariadne.sim.machine.RealInput;
 import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Costs;
@@ -47,6 +43,7 @@ import dev.ariadne.sim.workload.checks.SuccessRate;
 import dev.ariadne.sim.workload.checks.Symptoms.Symptom;
 import dev.ariadne.sim.workload.load.EffectsReference;
 import dev.ariadne.sim.workload.load.Reference;
+import dev.ariadne.sim.workload.load.RunEffects;
 import dev.ariadne.sim.workload.load.Turns;
 import dev.ariadne.sim.world.Signals;
 import dev.ariadne.sim.world.Trace;
@@ -105,15 +102,13 @@ public final class Simulator {
     final ArrayDeque<Runnable> atEnd = new ArrayDeque<>();
     final Map<String, Supplier<String>> attachments = new LinkedHashMap<>();
     final List<Machine> added = new ArrayList<>();
-    final Map<String, DataStore> stores = new LinkedHashMap<>();
-    final List<String> observedHosts = new ArrayList<>();
-    final Map<EffectsCheck, EffectsSummary> effects = new LinkedHashMap<>();
+    final RunEffects effects = new RunEffects();
 
     final Participants participants = new Participants(sim);
     final CostMeter meter = new CostMeter(sim);
 
     final RunProgress progress = new RunProgress();
-    private final Set<RealInput> inputsOfImages = new LinkedHashSet<>();
+    final Set<RealInput> inputsOfImages = new LinkedHashSet<>();
 
     /** Grows by the cost of the learning, if the run learns the effects of its requests itself. */
     Budget budget;
@@ -133,10 +128,6 @@ public final class Simulator {
 
     DiskModel diskModel;
 
-    EffectsReference effectsReference = new EffectsReference.Checking(workload -> {
-        throw new IllegalStateException("The workload " + workload
-                + " checks its effects, which needs a further run. Move it into a @SimTest.");
-    });
     private boolean running;
     private boolean hasReturned;
 
@@ -209,7 +200,7 @@ public final class Simulator {
                 faults.given.knobs(), () -> references.get(simulation, budget, faults.picks, loader), faults::saveKnob);
         Simulator simulator = new Simulator(spec, budget, trace, reference);
         simulator.alarms.stopAt(stopCondition == null ? null : seen -> stopCondition.test(simulator.sim, seen));
-        simulator.effectsReference = new EffectsReference.Checking(
+        simulator.effects.reference = new EffectsReference.Checking(
                 workload -> references.effectsOf(workload, simulation, budget, simulator.faults.picks, loader));
         return simulator.play(simulation);
     }
@@ -217,7 +208,7 @@ public final class Simulator {
     /** Performs a reference run. Its measurements are incomplete if the test fails in that run. */
     static Simulator playReference(Simulation simulation, RunSpec calm, Budget budget, EffectsReference effects) {
         Simulator simulator = new Simulator(calm, budget, new Trace(), faults -> Reference.toBeMeasured());
-        simulator.effectsReference = effects;
+        simulator.effects.reference = effects;
         simulator.schedule.onlyPreempt();
         simulator.alarms.settings.mute(true);
         simulator.alarms.stopAt(any -> false); // the team may have accepted the failed assertion of an operation
@@ -377,20 +368,6 @@ public final class Simulator {
                 : new ConditionWait(this, condition).run(atMost);
     }
 
-    /** Announces a request of the test that a server handles in no simulated time. */
-    public void beforeInstantQuery() {
-        if (checkedWait != null) {
-            checkedWait.beforeInstantQuery();
-        }
-    }
-
-    /** Announces a request of the test that takes simulated time. A condition that sends the request starts again outside the event loop. */
-    public void beforeNetworkQuery() {
-        if (checkedWait != null) {
-            checkedWait.beforeNetworkQuery();
-        }
-    }
-
     /** Runs code that adds machines or advances time. If the test runs on a machine, it waits while the event loop's thread runs the code. */
     public <T extends @Nullable Object> T onDriver(Supplier<T> code) {
         return testMachine != null && testMachine.isCaller() ? testMachine.onDriver(code) : code.get();
@@ -429,11 +406,6 @@ public final class Simulator {
 
     public Inventory inventory() {
         return machines == null ? new Inventory() : machines.inventory();
-    }
-
-    /** Declares a file that has produced a disk image of this run, such as the program of a migration. The run need not have a machine yet. */
-    public void addInputOfImage(RealInput input) {
-        inputsOfImages.add(input);
     }
 
     /** Returns the programs and the real files on which the run depends. */
@@ -476,40 +448,6 @@ public final class Simulator {
         return Collections.unmodifiableMap(lineScripts.reached());
     }
 
-    /** Runs an action once, on the test's thread, before the servers that have been added so far start. */
-    public void beforeServersStart(Runnable action) {
-        participants.beforeServersStart(action);
-    }
-
-    /**
-     * Declares a database or a broker, which needs no other database to start.
-     *
-     * @param finishBoot makes the server ready in no simulated time, if it can. It runs once, before the program of any undeclared machine continues.
-     */
-    public void addInfrastructure(Machine machine, Runnable finishBoot) {
-        participants.bootOrder.add(machine, finishBoot);
-    }
-
-    /** Adds a server that runs code of Ariadne itself, such as a stub. */
-    public Machine toolServer(String name, Task code) {
-        return participants.toolServer(machine(name), code);
-    }
-
-    /** Declares a store that every check of effects observes. Its name distinguishes its tables from the equally named tables of another store. */
-    public void addStore(String name, DataStore store) {
-        addStore(List.of(name), store);
-    }
-
-    /** Declares a store with several machines. It has the name of the first one. */
-    public void addStore(List<String> hosts, DataStore store) {
-        stores.put(hosts.get(0), store);
-        observedHosts.addAll(hosts);
-    }
-
-    public Map<String, DataStore> stores() {
-        return Collections.unmodifiableMap(stores);
-    }
-
     public boolean checksEffects() {
         return participants.workloads.checkEffects();
     }
@@ -519,18 +457,12 @@ public final class Simulator {
         return faults.hasRaces();
     }
 
-    /** Returns whether this is the learning run of a check of effects. */
-    public boolean isLearningRun() {
-        return effectsReference instanceof EffectsReference.Learning;
-    }
-
     public RunProgress progress() {
         return progress;
     }
 
-    /** Returns the result of each check of effects that the run has completed. */
-    public List<EffectsSummary> effects() {
-        return List.copyOf(effects.values());
+    public RunEffects effects() {
+        return effects;
     }
 
     /** Returns whether a process of this run needs tens of seconds to load its classes. Any thread may call this. */
@@ -633,7 +565,7 @@ public final class Simulator {
             atEnd.push(programChecks::close);
 
             machines = there;
-            if (effectsReference instanceof EffectsReference.Learning) {
+            if (effects.isLearning()) {
                 there.inventory().recordUsedFiles();
             }
             atEnd.push(there::close);

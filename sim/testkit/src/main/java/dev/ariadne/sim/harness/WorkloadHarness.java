@@ -2,8 +2,6 @@ package dev.ariadne.sim.harness;
 
 import com.google.common.math.LongMath;
 import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.effects.DataStore;
-import dev.ariadne.sim.effects.compare.EffectsCheck;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.FaultHistory;
@@ -12,15 +10,14 @@ import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.schedule.Schedule;
-import dev.ariadne.sim.workload.load.EffectsReference;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Phase;
 import dev.ariadne.sim.workload.load.Reference;
+import dev.ariadne.sim.workload.load.RunEffects;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -59,13 +56,8 @@ record WorkloadHarness(Sim sim) implements Harness {
     }
 
     @Override
-    public EffectsReference effectsReference() {
-        return sim.simulator.effectsReference;
-    }
-
-    @Override
-    public Map<String, DataStore> stores() {
-        return sim.simulator.stores;
+    public RunEffects effects() {
+        return sim.simulator.effects;
     }
 
     @Override
@@ -76,7 +68,7 @@ record WorkloadHarness(Sim sim) implements Harness {
             for (Machine machine : machines()) {
                 if (peers.contains(machine.id())
                         && Services.isServer(machine)
-                        && !sim.simulator.observedHosts.contains(machine.name())
+                        && !sim.simulator.effects.observedHosts.contains(machine.name())
                         && !reached.contains(machine)) {
                     reached.add(machine);
                 }
@@ -89,11 +81,6 @@ record WorkloadHarness(Sim sim) implements Harness {
                 .filter(machine -> !called.contains(machine.id())
                         || sim.simulator.participants.bootOrder.isInfrastructure(machine))
                 .toList();
-    }
-
-    @Override
-    public void effectsChecked(EffectsCheck check, EffectsCheck.Result result) {
-        sim.simulator.effects.put(check, result.summary());
     }
 
     @Override

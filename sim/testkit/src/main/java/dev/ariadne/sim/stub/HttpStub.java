@@ -7,8 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.IntermittentFault;
 import dev.ariadne.sim.nemesis.MachineFault;
@@ -87,14 +87,13 @@ public final class HttpStub {
 
     private HttpStub(Sim sim, String name, int port) {
         this.sim = sim;
-        Simulator simulator = Simulator.of(sim);
-        machine = simulator
-                .toolServer(name, () -> serve(port))
+        ServerHarness harness = ServerHarness.of(sim);
+        machine = harness.toolServer(name, () -> serve(port))
                 .readyOnPort(port)
                 .property("sun.net.httpserver.nodelay", "true");
         errorAfterActing = new IntermittentFault("stub", "error-after-acting", sim.world(), machine);
-        simulator.addInfrastructure(machine, () -> {});
-        simulator.addStore(name, () -> List.of(table(name)));
+        harness.addInfrastructure(machine, () -> {});
+        harness.addStore(List.of(name), () -> List.of(table(name)));
     }
 
     private Table table(String name) {
@@ -121,7 +120,7 @@ public final class HttpStub {
     public static HttpStub on(Sim sim, String name, int port) {
         checkArgument(
                 port >= 1 && port <= 65_535, "The port of the stub %s must be from 1 to 65535, but is %s.", name, port);
-        return Simulator.of(sim).onDriver(() -> new HttpStub(sim, name, port));
+        return ServerHarness.of(sim).onDriver(() -> new HttpStub(sim, name, port));
     }
 
     /**
@@ -300,7 +299,7 @@ public final class HttpStub {
             }
         }
         if (warnedMethods.add(method)) {
-            Simulator.of(sim)
+            ServerHarness.of(sim)
                     .notChecked("The stub " + machine.name() + " returned 404 for " + method + " " + path
                             + ". Declare a response with respond().");
         }

@@ -130,7 +130,7 @@ public final class Workloads {
                 checkingEffects().size() <= 1,
                 "Only one workload of a sim.run can check its effects, but %s do. Join their requests in one script, which can have several URLs.",
                 checkingEffects().size());
-        if (harness.effectsReference() instanceof EffectsReference.Checking checking) {
+        if (harness.effects().reference instanceof EffectsReference.Checking checking) {
             for (WorkloadRun run : checkingEffects()) {
                 if (CheckedLoad.learnsEffects(harness)) {
                     return true;

@@ -131,6 +131,8 @@ public final class BatchResults {
             notChecked.add(sim);
             Simulator.of(sim)
                     .effects()
+                    .summaries
+                    .values()
                     .forEach(summary -> effects.add(summary, () -> RunId.of(run).argument(runner)));
         }
         if (isAdditional && failure.isEmpty()) {

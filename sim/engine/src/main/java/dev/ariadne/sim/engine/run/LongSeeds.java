@@ -99,7 +99,7 @@ final class LongSeeds {
 
         private String describe() {
             Simulator run = Simulator.of(sim);
-            String kind = run.isLearningRun()
+            String kind = run.effects().isLearning()
                     ? LEARNING
                     : purpose.isEmpty() && run.racesRequests() ? SeedRunner.RACES : purpose;
             String text = Stream.concat(Stream.of(kind), run.progress().phase().map(Object::toString).stream())

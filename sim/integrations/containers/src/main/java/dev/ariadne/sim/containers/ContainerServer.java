@@ -1,7 +1,7 @@
 package dev.ariadne.sim.containers;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Texts;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
@@ -82,7 +82,7 @@ public final class ContainerServer {
         if (ALREADY_DONE.matcher(command.line()).matches()) {
             return Command.Result.success("");
         }
-        return Simulator.of(sim).onDriver(() -> {
+        return ServerHarness.of(sim).onDriver(() -> {
             Matcher check = READINESS_CHECK.matcher(command.line());
             String output = check.matches() ? READY.get(check.group(1)) : null;
             if (output != null && !shell.canRun(check.group(1))) {

@@ -3,8 +3,8 @@ package dev.ariadne.sim.containers;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Images;
 import dev.ariadne.sim.linux.server.ServerProgram;
 import dev.ariadne.sim.machine.DiskImage;
@@ -98,7 +98,7 @@ final class MySqlImage {
         ContainerServer server = new ContainerServer(configuration, sim, mysql.machine, Map.of(port, MySql.PORT));
         prepare(server.shell, port);
         mysql.run("the image's setup", new Login("root", "", "", false), encode(accounts()));
-        Simulator.of(sim).addStore(host, mysql.store(new Login("root", rootPassword, database, false)));
+        ServerHarness.of(sim).addStore(List.of(host), mysql.store(new Login("root", rootPassword, database, false)));
         SortedMap<String, ContainerFile> scripts = configuration.initScripts();
         scripts.forEach((path, script) -> run(path, script, server.shell, mysql));
         if (!scripts.isEmpty()) {

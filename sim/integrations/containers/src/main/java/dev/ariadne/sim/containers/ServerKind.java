@@ -1,7 +1,7 @@
 package dev.ariadne.sim.containers;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.mysql.Product;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public enum ServerKind {
      */
     public ContainerServer start(TestMachine test, String host, ContainerSpec spec) {
         Sim sim = test.sim();
-        return Simulator.of(sim).onDriver(() -> {
+        return ServerHarness.of(sim).onDriver(() -> {
             Configuration configuration = new Configuration(spec, test::noteDifference);
             notePublisher(configuration);
             ContainerServer server = switch (this) {

@@ -2,8 +2,8 @@ package dev.ariadne.sim.containers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.server.ServerProgram;
 import dev.ariadne.sim.linux.server.Texts;
@@ -144,7 +144,7 @@ final class Shell {
 
     private Machine machine() {
         if (machine == null) {
-            machine = Simulator.of(sim).machine(server.name() + "-shell");
+            machine = ServerHarness.of(sim).machine(server.name() + "-shell");
             sim.supervisor().spare(machine.id());
             Services.route(machine, new Routing() {
                 @Override

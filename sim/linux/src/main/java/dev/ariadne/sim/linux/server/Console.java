@@ -1,7 +1,7 @@
 package dev.ariadne.sim.linux.server;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;
@@ -33,8 +33,8 @@ public final class Console {
      * @throws IllegalStateException if the code throws an {@link IOException}
      */
     public <T> T call(String task, Callable<T> code) {
-        Simulator.of(sim).beforeNetworkQuery();
-        return Simulator.of(sim).onDriver(() -> {
+        ServerHarness.of(sim).beforeNetworkQuery();
+        return ServerHarness.of(sim).onDriver(() -> {
             sim.awaitReady();
             List<T> result = new ArrayList<>();
             List<IOException> failure = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class Console {
     /** Starts code on the machine, and does not wait for it. */
     public void start(Task code) {
         if (machine == null) {
-            machine = Simulator.of(sim).machine(name);
+            machine = ServerHarness.of(sim).machine(name);
         }
         Services.startTool(machine, code);
     }
@@ -66,7 +66,7 @@ public final class Console {
     public void await(String task) {
         Machine used = machine;
         if (used != null && used.isUp()) {
-            Simulator.of(sim).beforeNetworkQuery();
+            ServerHarness.of(sim).beforeNetworkQuery();
             sim.await(task + " has finished", TIME_MAX, () -> !used.isUp());
         }
     }

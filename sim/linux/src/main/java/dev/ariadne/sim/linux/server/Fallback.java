@@ -1,7 +1,7 @@
 package dev.ariadne.sim.linux.server;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.option.SimOption;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class Fallback {
 
     /** Lists the fallback as not checked, because faults and seeds then have other effects. */
     public static void notChecked(Sim sim, String server) {
-        Simulator.of(sim)
+        ServerHarness.of(sim)
                 .notChecked(server
                         + " runs in the fallback mode, in which disk faults have no effect and seeds give other runs. "
                         + reason().orElseThrow());
@@ -41,7 +41,7 @@ public final class Fallback {
     /** Ends the run if the fallback is used, because it lacks a feature. */
     public static void reject(Sim sim, String feature) {
         reason().ifPresent(why -> {
-            throw Simulator.of(sim).fail(feature + " is not available in the fallback mode. " + why);
+            throw ServerHarness.of(sim).fail(feature + " is not available in the fallback mode. " + why);
         });
     }
 }

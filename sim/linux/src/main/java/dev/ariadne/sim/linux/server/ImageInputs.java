@@ -1,7 +1,7 @@
 package dev.ariadne.sim.linux.server;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.file.FileAccess;
 import dev.ariadne.sim.machine.RealInput;
 import java.util.List;
@@ -12,7 +12,7 @@ public final class ImageInputs {
 
     /** Declares a {@link MigrationProgram}, a {@link FileAccess}, or all of them in nested lists. Other objects name no files. */
     public static void declare(Sim user, Object part) {
-        Simulator run = Simulator.of(user);
+        ServerHarness run = ServerHarness.of(user);
         if (part instanceof List<?> parts) {
             parts.forEach(each -> declare(user, each));
         } else if (part instanceof MigrationProgram program) {

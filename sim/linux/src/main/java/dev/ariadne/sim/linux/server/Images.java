@@ -1,9 +1,9 @@
 package dev.ariadne.sim.linux.server;
 
 import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.file.AccessRecorder;
 import dev.ariadne.sim.linux.file.FileAccess;
@@ -64,7 +64,7 @@ public final class Images {
             ImageInputs.declare(user, List.of(key, data.accesses()));
             return data.images();
         }
-        throw Simulator.of(user).fail(result.toString());
+        throw ServerHarness.of(user).fail(result.toString());
     }
 
     private Object prepare(List<?> key, OptionalLong cacheKey, Function<Sim, List<Machine>> recipe) {
@@ -78,7 +78,7 @@ public final class Images {
                     () -> servers.stream().noneMatch(Machine::isUp));
             for (Machine server : servers) {
                 if (server.exitStatus().orElse(-1) != 0) {
-                    throw Simulator.of(sim).fail(Services.state(server) + Services.lastLogLines(server));
+                    throw ServerHarness.of(sim).fail(Services.state(server) + Services.lastLogLines(server));
                 }
                 images.add(DiskImage.of(server, DIRECTORY));
             }

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.linux.server;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.host.Watchdog;
 import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.linux.net.DirectSocket;
@@ -88,7 +88,7 @@ public final class LinuxServer extends BootListener {
     /** Adds the machine. It starts when simulated time next passes, or at the first {@link #connect}. */
     public LinuxServer(Sim sim, String name, Program program, Product product) {
         this(sim, name, program, product, null);
-        Simulator.of(sim).addInfrastructure(machine, this::finishFirstStart);
+        ServerHarness.of(sim).addInfrastructure(machine, this::finishFirstStart);
     }
 
     private LinuxServer(Sim sim, String name, Program program, Product product, @Nullable LinuxServer original) {
@@ -98,8 +98,8 @@ public final class LinuxServer extends BootListener {
         this.original = original;
         machine = sim.server(name, program.program, program.arguments.toArray(String[]::new))
                 .readyOnLog(program.readyLine);
-        Simulator.of(sim).atEnd(listenTo(sim.world().trace(), machine.id()));
-        Simulator.of(sim).atEnd(() -> {
+        ServerHarness.of(sim).atEnd(listenTo(sim.world().trace(), machine.id()));
+        ServerHarness.of(sim).atEnd(() -> {
             isClosed = true;
             closeStandIn();
         });
@@ -197,7 +197,7 @@ public final class LinuxServer extends BootListener {
     }
 
     void announceQuery() {
-        Simulator.of(original == null ? sim : original.sim).beforeInstantQuery();
+        ServerHarness.of(original == null ? sim : original.sim).beforeInstantQuery();
     }
 
     private IllegalStateException failure(String what) {
@@ -243,7 +243,7 @@ public final class LinuxServer extends BootListener {
     /** Ends the run even if the caller catches the returned exception. */
     private IllegalStateException stop(FailureType type, String message) {
         IllegalStateException failure = new IllegalStateException(message);
-        Simulator.of((original == null ? sim : original.sim)).checks().violated(type.label, message, failure);
+        ServerHarness.of((original == null ? sim : original.sim)).violated(type, message, failure);
         return failure;
     }
 
@@ -267,7 +267,7 @@ public final class LinuxServer extends BootListener {
             closeStandIn();
         }
         if (standIn == null) {
-            Sim other = Simulator.open(
+            Sim other = ServerHarness.open(
                     sim.draws("server.stand-in", machine.id(), process().incarnations())
                             .nextLong());
             standIn = new LinuxServer(other, machine.name(), program, product, this);
@@ -301,7 +301,7 @@ public final class LinuxServer extends BootListener {
 
     private void closeStandIn() {
         if (standIn != null) {
-            Simulator.of(standIn.sim).close();
+            ServerHarness.of(standIn.sim).close();
             standIn = null;
         }
     }

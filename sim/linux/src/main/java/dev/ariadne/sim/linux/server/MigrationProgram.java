@@ -1,8 +1,8 @@
 package dev.ariadne.sim.linux.server;
 
 import dev.ariadne.sim.file.UsedFiles;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.file.AccessRecorder;
 import dev.ariadne.sim.linux.file.FileAccess;
 import dev.ariadne.sim.machine.JavaProgram;
@@ -34,9 +34,9 @@ public record MigrationProgram(ClassLoader classes, Launch launch) {
     /** Runs the program in a simulation that has the server "db", and fails the run unless the program succeeds. */
     public void run(Sim sim) {
         sim.awaitReady();
-        Machine program = Simulator.of(sim).machine("migration", classes);
+        Machine program = ServerHarness.of(sim).machine("migration", classes);
         UsedFiles used = launch.startOn(program);
-        Simulator.of(sim).runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
+        ServerHarness.of(sim).runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
         if (program.exitStatus().orElse(-1) != 0) {
             String outcome = program.isUp()
                     ? " did not exit within " + MIGRATION_TIME_MAX.toMinutes() + " simulated minutes."
@@ -45,7 +45,7 @@ public record MigrationProgram(ClassLoader classes, Launch launch) {
                     .lines()
                     .filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*"))
                     .toList();
-            throw Simulator.of(sim)
+            throw ServerHarness.of(sim)
                     .fail(launch
                             + outcome
                             + lines.stream()

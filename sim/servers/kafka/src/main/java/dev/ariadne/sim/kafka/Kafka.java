@@ -1,7 +1,7 @@
 package dev.ariadne.sim.kafka;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestClasses;
 import java.util.ArrayList;
@@ -51,8 +51,8 @@ public final class Kafka {
                         // A broker opens this port only after the controller has unfenced it.
                         .readyOnPort(BrokerSettings.PORT))
                 .toList();
-        brokers.forEach(broker -> Simulator.of(sim).addInfrastructure(broker, () -> {}));
-        Simulator.of(sim).addStore(hosts, new KafkaStore(sim, hosts.get(0), bootstrapServers()));
+        brokers.forEach(broker -> ServerHarness.of(sim).addInfrastructure(broker, () -> {}));
+        ServerHarness.of(sim).addStore(hosts, new KafkaStore(sim, hosts.get(0), bootstrapServers()));
         writeSettings();
         logLevel("WARN");
     }
@@ -63,7 +63,7 @@ public final class Kafka {
      * @throws IllegalStateException if the broker's classes are not on the test's class path
      */
     public static Kafka on(Sim sim, String name) {
-        return Simulator.of(sim).onDriver(() -> new Kafka(sim, List.of(name)));
+        return ServerHarness.of(sim).onDriver(() -> new Kafka(sim, List.of(name)));
     }
 
     /**
@@ -75,7 +75,7 @@ public final class Kafka {
         if (brokers < 1) {
             throw new IllegalArgumentException("The number of brokers must be at least 1, but is " + brokers + ".");
         }
-        return Simulator.of(sim)
+        return ServerHarness.of(sim)
                 .onDriver(() -> new Kafka(
                         sim,
                         IntStream.rangeClosed(1, brokers)
@@ -160,10 +160,10 @@ public final class Kafka {
      * <p>An open transaction hides all later records of its partition, so this method waits until that transaction ends or times out.
      */
     public List<@Nullable String> values(String topic) {
-        Simulator.of(sim).beforeNetworkQuery();
+        ServerHarness.of(sim).beforeNetworkQuery();
         sim.awaitReady();
         String reader = broker(1).name() + "-reader" + ++readers;
-        return Simulator.of(sim).onDriver(() -> TopicReader.read(sim, reader, bootstrapServers(), topic));
+        return ServerHarness.of(sim).onDriver(() -> TopicReader.read(sim, reader, bootstrapServers(), topic));
     }
 
     /** Returns the machine of the broker with the given {@code node.id}, counted from 1. */

@@ -2,8 +2,8 @@ package dev.ariadne.sim.kafka;
 
 import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.text.BinaryText;
@@ -48,8 +48,8 @@ final class KafkaStore implements DataStore {
 
     @Override
     public List<Table> tables() {
-        Simulator.of(sim).beforeNetworkQuery();
-        return Simulator.of(sim).onDriver(() -> {
+        ServerHarness.of(sim).beforeNetworkQuery();
+        return ServerHarness.of(sim).onDriver(() -> {
             awaitRead(); // an earlier call may have timed out
             startRead();
             awaitRead();
@@ -66,7 +66,7 @@ final class KafkaStore implements DataStore {
         isReading = true;
         problem = null;
         if (machine == null) {
-            machine = Simulator.of(sim).machine(name + "-observer");
+            machine = ServerHarness.of(sim).machine(name + "-observer");
             KafkaLogging.configure(machine, "OFF");
             Services.startTool(machine, () -> {
                 read();
@@ -78,7 +78,7 @@ final class KafkaStore implements DataStore {
     }
 
     private void awaitRead() {
-        if (isReading && !Simulator.of(sim).runUntil(() -> !isReading, READ_TIME_MAX)) {
+        if (isReading && !ServerHarness.of(sim).runUntil(() -> !isReading, READ_TIME_MAX)) {
             throw new IllegalStateException("Cannot read the topics of " + name
                     + ": a transaction is still open, or a partition has no leader.");
         }

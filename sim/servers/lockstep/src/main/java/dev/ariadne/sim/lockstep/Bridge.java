@@ -1,8 +1,8 @@
 package dev.ariadne.sim.lockstep;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.linux.host.ServerException;
 import dev.ariadne.sim.linux.net.ClientConnection;
@@ -74,14 +74,13 @@ public final class Bridge<S extends RealServer> {
         String key = "%016x".formatted(keys.incrementAndGet());
         machine = sim.server(name, Relay.class, key).readyOnPort(port);
         // The relay binds its port in its first turn, so only a generated delay could make it late.
-        Simulator simulator = Simulator.of(sim);
-        simulator.addInfrastructure(
-                machine, () -> simulator.schedule().sitesOf(machine.id()).startPromptly());
+        ServerHarness harness = ServerHarness.of(sim);
+        harness.addInfrastructure(machine, () -> harness.startPromptly(machine));
         setClocks(sim.world().now(), sim.world().epochNanos() + sim.world().now());
         server = factory.apply(this);
         Services.notReadyWhile(machine, () -> isRunning && server.isRecovering(currentMonotonicNanos() / 1_000));
         open.put(key, this);
-        Simulator.of(sim).atEnd(() -> {
+        ServerHarness.of(sim).atEnd(() -> {
             open.remove(key);
             try {
                 server.close();
@@ -124,7 +123,7 @@ public final class Bridge<S extends RealServer> {
      */
     public <T extends @Nullable Object> T call(Call<S, T> code) {
         return SimThread.simulate(() -> {
-            Simulator.of(sim).beforeInstantQuery();
+            ServerHarness.of(sim).beforeInstantQuery();
             try {
                 long elapsed = currentMonotonicNanos() - monotonicNanos;
                 long adjustment = process().wallClockAhead() - wallClockAheadOfReading;
@@ -245,9 +244,9 @@ public final class Bridge<S extends RealServer> {
         hasFailed = true;
         if (e instanceof ServerException known) {
             String message = String.valueOf(e.getMessage());
-            Simulator.of(sim).checks().violated(known.type.label, message, new AssertionError(message));
+            ServerHarness.of(sim).violated(known.type, message, new AssertionError(message));
         } else {
-            Simulator.of(sim).checks().violated(FailureType.SERVER_FAILED.label, machine.name() + ": " + e, e);
+            ServerHarness.of(sim).violated(FailureType.SERVER_FAILED, machine.name() + ": " + e, e);
         }
     }
 }

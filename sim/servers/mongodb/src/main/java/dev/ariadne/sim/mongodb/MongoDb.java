@@ -1,7 +1,7 @@
 package dev.ariadne.sim.mongodb;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.server.Console;
 import dev.ariadne.sim.linux.server.Images;
@@ -93,7 +93,7 @@ public final class MongoDb {
      *     a copy of the result.
      */
     public static MongoDb on(Sim sim, String name, String... commands) {
-        return Simulator.of(sim).onDriver(() -> add(sim, List.of(name), false, List.of(commands)));
+        return ServerHarness.of(sim).onDriver(() -> add(sim, List.of(name), false, List.of(commands)));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class MongoDb {
         List<String> hosts = IntStream.rangeClosed(1, members)
                 .mapToObj(index -> name + index)
                 .toList();
-        return Simulator.of(sim).onDriver(() -> add(sim, hosts, true, List.of(commands)));
+        return ServerHarness.of(sim).onDriver(() -> add(sim, hosts, true, List.of(commands)));
     }
 
     /** Returns a sentence that says what to install, or nothing if this computer can run MongoDB in a simulation. */
@@ -201,7 +201,7 @@ public final class MongoDb {
 
     /** Waits until a member is the primary and a majority confirms that, and returns its machine. */
     public Machine primary() {
-        return Simulator.of(sim).onDriver(() -> {
+        return ServerHarness.of(sim).onDriver(() -> {
             long deadline = sim.world().now() + Console.TIME_MAX.toNanos();
             sim.awaitReady();
             do {
@@ -223,16 +223,16 @@ public final class MongoDb {
      * @throws IllegalStateException if the command or one of its writes fails
      */
     public String command(String command) {
-        return Simulator.of(sim).onDriver(() -> client.run(primary(), DATABASE, command));
+        return ServerHarness.of(sim).onDriver(() -> client.run(primary(), DATABASE, command));
     }
 
     /** Returns the documents of a collection that match a filter, such as {@code {paid: true}}, in the order of their IDs. */
     public List<String> find(String collection, String filter) {
-        return Simulator.of(sim).onDriver(() -> client.find(primary(), DATABASE, collection, filter));
+        return ServerHarness.of(sim).onDriver(() -> client.find(primary(), DATABASE, collection, filter));
     }
 
     /** Returns a top-level field of all documents of a collection, in the order of their IDs. A string has no quotes, and a missing field is null. */
     public List<@Nullable String> values(String collection, String field) {
-        return Simulator.of(sim).onDriver(() -> client.values(primary(), DATABASE, collection, field));
+        return ServerHarness.of(sim).onDriver(() -> client.values(primary(), DATABASE, collection, field));
     }
 }

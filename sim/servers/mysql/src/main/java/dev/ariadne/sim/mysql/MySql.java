@@ -2,8 +2,8 @@ package dev.ariadne.sim.mysql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Images;
 import dev.ariadne.sim.linux.server.Rows;
 import dev.ariadne.sim.linux.server.Texts;
@@ -34,7 +34,7 @@ public final class MySql {
     private MySql(Sim sim, String name, DiskImage data) {
         server = new MySqlServer(sim, name, Product.MYSQL, data);
         setting("tls_version", ""); // lets the report show the statements
-        Simulator.of(sim).addStore(name, server.store(new MySqlServer.Login(TEST_USER, "", "app", false)));
+        ServerHarness.of(sim).addStore(List.of(name), server.store(new MySqlServer.Login(TEST_USER, "", "app", false)));
     }
 
     /**
@@ -48,7 +48,7 @@ public final class MySql {
 
     /** Adds a server whose database "app" has the given contents. */
     public static MySql on(Sim sim, String name, Schema schema) {
-        return Simulator.of(sim).onDriver(() -> {
+        return ServerHarness.of(sim).onDriver(() -> {
             MySql db = new MySql(sim, name, image(sim, schema));
             schema.scripts.forEach(db.server.triggers::observe);
             if (!schema.migrations.isEmpty()) {

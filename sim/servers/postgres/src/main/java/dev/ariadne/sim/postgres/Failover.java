@@ -1,7 +1,7 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Console;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class Failover {
         if (!hasBegun) {
             hasBegun = true;
             String host = standby.name();
-            Simulator.of(sim).onDriver(() -> {
+            ServerHarness.of(sim).onDriver(() -> {
                 primary.powerOff();
                 sim.supervisor().retire(primary.id());
                 operator.start(() -> promote(host));

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.linux.net.Tap;
@@ -93,9 +93,9 @@ final class KernelServer implements Server, LinuxServer.Product {
         lostCommitResponse =
                 primary == null ? Server.newLostCommitResponse(sim.world(), machine) : primary.lostCommitResponse;
         sim.world().trace().decode(machine.id(), Postgres.PORT, SqlDecoder::new);
-        Simulator.of(sim).beforeServersStart(this::installData);
+        ServerHarness.of(sim).beforeServersStart(this::installData);
         if (primary != null) {
-            Simulator.of(sim).beforeServersStart(() -> machine.write(Images.DIRECTORY + "/standby.signal", ""));
+            ServerHarness.of(sim).beforeServersStart(() -> machine.write(Images.DIRECTORY + "/standby.signal", ""));
             ownSettings = "primary_conninfo = 'host=" + primary.machine().name()
                     + " user=postgres connect_timeout=2'\nwal_retrieve_retry_interval = 500ms\n";
         }
@@ -117,7 +117,7 @@ final class KernelServer implements Server, LinuxServer.Product {
     private void installData() {
         Supplier<DiskImage> source = data;
         if (source != null) {
-            Simulator.of(sim).onDriver(() -> {
+            ServerHarness.of(sim).onDriver(() -> {
                 source.get().installOn(machine());
                 initdb.installLocales(machine());
                 return source;
@@ -156,7 +156,7 @@ final class KernelServer implements Server, LinuxServer.Product {
         if (sim.supervisor().process(machine().id()).disk().wipes() > 0) {
             String message = "The fault WIPE hit " + server.name()
                     + ", which cannot start without its data directory. Aim it at other machines with Faults.on.";
-            Simulator.of(sim).checks().violated(FailureType.NOT_SIMULATED.label, message, new AssertionError(message));
+            ServerHarness.of(sim).violated(FailureType.NOT_SIMULATED, message, new AssertionError(message));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Console;
 import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.linux.server.Rows;
@@ -51,7 +51,7 @@ public final class Postgres {
         this.servers = servers;
         console = new Console(sim, machine().name() + "-console");
         failover = new Failover(sim, machine().name());
-        Simulator.of(sim)
+        ServerHarness.of(sim)
                 .addStore(
                         servers.stream().map(server -> server.machine().name()).toList(),
                         new PostgresStore(this::primaryServer));
@@ -87,7 +87,7 @@ public final class Postgres {
     }
 
     private static Postgres add(Sim sim, List<String> hosts, Initdb initdb, Schema schema) {
-        return Simulator.of(sim).onDriver(() -> {
+        return ServerHarness.of(sim).onDriver(() -> {
             try {
                 Installation installation = Installation.find();
                 Settings settings = new Settings(Fallback.isUsed());
@@ -99,7 +99,7 @@ public final class Postgres {
                                         sim, hosts.get(0), installation, initdb, schema.recipe, settings))
                                 : KernelServer.add(sim, hosts, installation, initdb, schema.recipe, settings));
             } catch (IOException e) {
-                throw Simulator.of(sim).fail(String.valueOf(e.getMessage()));
+                throw ServerHarness.of(sim).fail(String.valueOf(e.getMessage()));
             }
         });
     }
@@ -238,10 +238,6 @@ public final class Postgres {
     @Internal
     public boolean isFixed(String name) {
         return settings.isFixed(name);
-    }
-
-    Settings settings() {
-        return settings;
     }
 
     /** Returns the first column of a {@link #query}. */

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.redis;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
@@ -81,11 +81,11 @@ public final class Redis {
     }
 
     private static Redis add(Sim sim, String name, boolean hasStandby) {
-        return Simulator.of(sim).onDriver(() -> {
+        return ServerHarness.of(sim).onDriver(() -> {
             try {
                 return new Redis(sim, name, hasStandby);
             } catch (IOException e) {
-                throw Simulator.of(sim).fail(String.valueOf(e.getMessage()));
+                throw ServerHarness.of(sim).fail(String.valueOf(e.getMessage()));
             }
         });
     }

@@ -71,7 +71,7 @@ public final class CheckedLoad {
             List<Machine> restartable,
             Set<String> completed) {
         LoadService service = new LoadService(load, sender, restartable, completed);
-        Map<String, DataStore> stores = new LinkedHashMap<>(load.harness().stores());
+        Map<String, DataStore> stores = new LinkedHashMap<>(load.harness().effects().stores);
         stores.putAll(effects.stores());
         checkState(
                 !stores.isEmpty(),
@@ -86,7 +86,7 @@ public final class CheckedLoad {
                 effects.ignored(),
                 effects.compensated(),
                 load.settings().recoveryLimit());
-        EffectsReference reference = load.harness().effectsReference();
+        EffectsReference reference = load.harness().effects().reference;
         if (reference instanceof EffectsReference.Learning learning
                 && learning.workload().equals(load.name())) {
             learning.result().accept(Learner.learn(settings, service));
@@ -207,7 +207,7 @@ public final class CheckedLoad {
                 OPERATIONS_MAX);
         EffectsCheck.Result result =
                 check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
-        harness.effectsChecked(check, result);
+        harness.effects().summaries.put(check, result.summary());
         reportGaps(result);
         hasWrongData = !result.differences().isEmpty();
         if (hasWrongData && learnsEffects(harness) && !check.behavesAsLearned()) {

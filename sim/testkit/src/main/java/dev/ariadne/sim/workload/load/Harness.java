@@ -1,8 +1,6 @@
 package dev.ariadne.sim.workload.load;
 
 import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.effects.DataStore;
-import dev.ariadne.sim.effects.compare.EffectsCheck;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Knob;
@@ -11,7 +9,6 @@ import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -30,16 +27,10 @@ public interface Harness {
 
     Reference reference();
 
-    EffectsReference effectsReference();
+    RunEffects effects();
 
-    /** Returns the stores of the test's databases, brokers and stubs. */
-    Map<String, DataStore> stores();
-
-    /** Returns the servers that a client's requests have reached directly or indirectly, except for the service itself and the {@link #stores}. */
+    /** Returns the servers that a client's requests have reached directly or indirectly, except for the service itself and the {@link RunEffects#stores}. */
     List<Machine> unobservedServersOf(Machine client);
-
-    /** Replaces any earlier result of the same check. */
-    void effectsChecked(EffectsCheck check, EffectsCheck.Result result);
 
     /** Sets the condition under which the verdict of this run does not count, because its own learning may have used up a stock. */
     void inconclusiveIf(BooleanSupplier condition);

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.postgres.fallback;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.host.ServerException;
 import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.lockstep.Bridge;
@@ -92,7 +92,7 @@ public final class PostgresServer implements RealServer, Server {
     static Bridge<PostgresServer> add(Sim sim, String name, Settings settings, ImageSource imageSource) {
         Bridge<PostgresServer> added = new Bridge<>(
                 sim, name, "postgres", Server.PORT, bridge -> new PostgresServer(bridge, settings, imageSource));
-        Simulator.of(sim).beforeServersStart(added.server()::prepare);
+        ServerHarness.of(sim).beforeServersStart(added.server()::prepare);
         return added;
     }
 
@@ -104,11 +104,11 @@ public final class PostgresServer implements RealServer, Server {
     /** Prepares the schema once the settings are final. A migration runs a simulation of its own, so this must not run on a simulated thread. */
     private void prepare() {
         if (image == null) {
-            image = Simulator.of(bridge.sim()).onDriver(() -> {
+            image = ServerHarness.of(bridge.sim()).onDriver(() -> {
                 try {
                     return imageSource.get();
                 } catch (IOException e) {
-                    throw Simulator.of(bridge.sim()).fail(String.valueOf(e.getMessage()));
+                    throw ServerHarness.of(bridge.sim()).fail(String.valueOf(e.getMessage()));
                 }
             });
         }
