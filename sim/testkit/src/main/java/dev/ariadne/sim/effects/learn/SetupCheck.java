@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects.learn;
 
+import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.effects.rows.Observer;
@@ -43,13 +44,14 @@ public final class SetupCheck {
     private Optional<String> send(Operation operation) {
         lines.clear();
         for (int step = 0; step < settings.requests().size(); step++) {
-            Multiset<StoredRow> before = observer.rows();
+            Multiset<StoredRow> before = ImmutableMultiset.copyOf(observer.rows());
             Optional<String> failure = service.advance(operation, List.of(step));
             if (failure.isPresent()) {
                 return failure;
             }
             Set<String> tables = Sets.symmetricDifference(
-                            before.entrySet(), observer.rows().entrySet())
+                            before.entrySet(),
+                            ImmutableMultiset.copyOf(observer.rows()).entrySet())
                     .stream()
                     .map(row -> Objects.requireNonNull(row.getElement()).table)
                     .collect(Collectors.toCollection(TreeSet::new));

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.effects.rows;
 
-import com.google.common.collect.ImmutableMultiset;
-import com.google.common.collect.Multiset;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,8 +110,8 @@ public final class Observer {
     }
 
     /** Returns the current versions of all rows. */
-    public Multiset<StoredRow> rows() {
-        return ImmutableMultiset.copyOf(whenReadable(reader::read).all());
+    public List<StoredRow> rows() {
+        return whenReadable(reader::read).all();
     }
 
     /** Makes the rows without an owner shared, and returns the rows with an owner. */
