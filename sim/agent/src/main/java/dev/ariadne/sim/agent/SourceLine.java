@@ -4,11 +4,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A line of the user's code. Rewritten code refers to a line by its {@link #index}, which differs between JVMs. */
-@Internal
 public final class SourceLine {
 
     private static final Map<String, SourceLine> KNOWN = new HashMap<>();

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.disk;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /**
  * A corrupted range of a file: the medium no longer holds the data that was once durable.
  *
@@ -7,4 +9,5 @@ package dev.ariadne.sim.disk;
  * @param from the first corrupted byte
  * @param to the byte after the last corrupted one
  */
+@Internal
 public record Damage(String file, long from, long to) {}

@@ -2,6 +2,8 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /**
  * The settings of {@link DiskModel#STRICT}, and whether several threads may use the disk.
  *
@@ -11,6 +13,7 @@ import static com.google.common.base.Preconditions.checkArgument;
  * @param isShared whether several threads use the disk: a call then waits for the calls of other threads, except for
  *     their syncs
  */
+@Internal
 public record DiskRules(boolean journaled, long writebackNanos, boolean isShared) {
     /**
      * The minimal rules: only synced data is durable, a file name is durable only after its directory is synced, and

@@ -7,11 +7,13 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A read-only view of a {@link SimDisk} after the worst possible power loss at some instant; see {@link
  * SimDisk#durableView}.
  */
+@Internal
 public final class DurableView {
     private final Map<String, SimFile> files;
 

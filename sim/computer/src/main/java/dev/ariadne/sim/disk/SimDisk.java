@@ -47,6 +47,7 @@ public final class SimDisk {
     private @Nullable SimDisk wiped;
 
     /** Creates an empty disk. {@code id} is the key of its random streams. */
+    @Internal
     public SimDisk(World world, long id, DiskTiming timing) {
         faults = new DiskFaults(world);
         clock = new DiskClock(world, timing, faults, world.draws("disk.latency", id));
@@ -64,22 +65,26 @@ public final class SimDisk {
     }
 
     /** Applies the given rules from now on. Rules other than {@link DiskRules#JOURNALED} also select {@link DiskModel#STRICT}. */
+    @Internal
     public void follow(DiskRules rules) {
         calls.follow(rules);
     }
 
     /** Chooses the file system. A new disk uses {@link DiskModel#STRICT}. Call this before the disk is used. */
+    @Internal
     public void use(DiskModel model) {
         checkState(names.isEmpty(), "The disk already has files. Choose its file system before you use it.");
         calls.use(model);
     }
 
     /** Returns the file system of this disk. */
+    @Internal
     public DiskModel model() {
         return calls.model();
     }
 
     /** Sets the clock that provides file times. Without a clock, all file times are zero. */
+    @Internal
     public void tellTime(LongSupplier millisOfDay) {
         calls.timeOfDay = millisOfDay;
     }
@@ -103,6 +108,7 @@ public final class SimDisk {
      * Detaches the disk from a machine that is down, for setup or inspection. Until it is attached again, calls take no
      * time and never fail.
      */
+    @Internal
     public void detach() {
         clock.swapCursor(null);
     }
@@ -196,6 +202,7 @@ public final class SimDisk {
      *
      * @param draws chooses among the outcomes of a power loss
      */
+    @Internal
     public void crash(long time, Crash crash, Draws draws) {
         Survival survival = new Survival(draws);
         calls.crash(Math.max(time, finishedUntil), crash, survival);
@@ -219,11 +226,13 @@ public final class SimDisk {
      * Returns how many changes power losses have discarded. It counts the sector writes, length changes and directory
      * operations that had been visible.
      */
+    @Internal
     public long lostByPower() {
         return lostByPower;
     }
 
     /** Describes each file's losses in the last power loss. Empty unless the run is traced. */
+    @Internal
     public List<String> lostLast() {
         return Collections.unmodifiableList(calls.lost);
     }
@@ -232,6 +241,7 @@ public final class SimDisk {
      * Permanently replaces the medium with an empty one. The process must be down. Until it restarts, calls take no
      * time and never fail, so that setup code can prepare the disk.
      */
+    @Internal
     public void replace() {
         calls.erase();
         wiped = null;
@@ -244,6 +254,7 @@ public final class SimDisk {
      * on the returned disk, whose calls take no time. If the disk was wiped and is still empty, the result is the
      * durable state from before the wipe.
      */
+    @Internal
     public SimDisk durableAt(long time) {
         if (wiped != null && names.isEmpty()) {
             return wiped.fork();
@@ -258,6 +269,7 @@ public final class SimDisk {
      * Like {@link #durableAt}, but without a copy. The view is read-only, and is valid only until this disk is used
      * again.
      */
+    @Internal
     public DurableView durableView(long time) {
         if (wiped != null && names.isEmpty()) {
             return wiped.durableView(time);
@@ -276,6 +288,7 @@ public final class SimDisk {
      * Returns an independent copy, for experiments that must not affect this disk. Its calls take no time and never
      * fail.
      */
+    @Internal
     public SimDisk fork() {
         return new SimDisk(this);
     }
@@ -286,6 +299,7 @@ public final class SimDisk {
      * Changes one byte in each of the given number of random sectors. Jobs that have already begun do not see the
      * change. Returns the number of sectors that were corrupted.
      */
+    @Internal
     public int rot(int sectors, Draws draws) {
         calls.settle();
         calls.damaged();
@@ -297,6 +311,7 @@ public final class SimDisk {
      * original sector appears unwritten. Jobs that have already begun do not see the change. Returns whether there was
      * an eligible sector.
      */
+    @Internal
     public boolean misplace(Draws draws) {
         calls.settle();
         calls.damaged();
@@ -304,6 +319,7 @@ public final class SimDisk {
     }
 
     /** Empties the medium. The process must be down. Unlike {@link #replace}, a wipe counts as corruption. */
+    @Internal
     public void wipe() {
         SimDisk before = durableAt(calls.world.now());
         calls.erase();
@@ -315,6 +331,7 @@ public final class SimDisk {
      * Returns the corrupted ranges, whose data was once durable but is no longer on the medium. Ranges that the program
      * has since overwritten or deleted are omitted.
      */
+    @Internal
     public List<Damage> damage() {
         calls.settle();
         if (wiped == null) {
@@ -330,16 +347,19 @@ public final class SimDisk {
      * Returns a number that increases whenever the result of {@link #durableAt} may have changed, so that oracles can
      * cache their results. The times of successive calls should not decrease.
      */
+    @Internal
     public long durableVersion(long time) {
         return calls.durableVersion(time);
     }
 
     /** Returns the number of reads, writes, truncations and syncs by code under test, including failed ones. */
+    @Internal
     public long completions() {
         return clock.completions();
     }
 
     /** Returns a hash of the visible state. */
+    @Internal
     public long digest() {
         long digest = 0;
         for (var entry : names.byPath(false).entrySet()) {

@@ -1,12 +1,9 @@
 package dev.ariadne.sim.loading;
 
-import org.jetbrains.annotations.ApiStatus.Internal;
-
 /**
  * Counts the outcomes of the code that the command {@code corpus} has rewritten. Each job of that command loads its own copy of this class, which
  * the job's machines share because it belongs to the simulator. A method's last parameter is the number of its first counter.
  */
-@Internal
 public final class OutcomeCounters {
     public static final int COUNTERS_MAX = 1 << 17;
 

@@ -147,7 +147,6 @@ public final class Machines {
     }
 
     /** See {@link Relay#describeRunning}. */
-    @Internal
     public Optional<String> runningThread() {
         return relay.describeRunning();
     }
@@ -198,7 +197,6 @@ public final class Machines {
     }
 
     /** Returns the machines and programs of the run so far. */
-    @Internal
     public Inventory inventory() {
         inventory.addServers(supervisor.exposed());
         return inventory;

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.network;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /**
  * Counts messages by outcome, for one direction of a link or for the whole network. A duplicate is counted in {@code duplicated} and again
  * under its final outcome.
@@ -12,6 +14,7 @@ package dev.ariadne.sim.network;
  * @param reset messages that were in flight when the connection was reset
  * @param unreceived messages that arrived at an endpoint without a receiver
  */
+@Internal
 public record NetworkCounters(
         long sent,
         long delivered,

@@ -360,6 +360,7 @@ public final class SimNetwork {
     }
 
     /** Returns the counters of the whole network. */
+    @Internal
     public NetworkCounters counters() {
         NetworkCounters[] sum = {NetworkCounters.NONE};
         links.forEach(link -> sum[0] = sum[0].plus(link.counters()));
@@ -367,6 +368,7 @@ public final class SimNetwork {
     }
 
     /** Returns the counters of the one-way link between two endpoints. */
+    @Internal
     public NetworkCounters counters(int from, int to) {
         return link(from, to).counters();
     }

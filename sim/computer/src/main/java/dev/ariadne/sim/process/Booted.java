@@ -60,6 +60,7 @@ public interface Booted {
      * @return the stand-in for the operating system, which responds to messages until the process restarts, or null to
      *     drop those messages
      */
+    @Internal
     default @Nullable Deputy leaves() {
         return null;
     }

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,6 @@ public final class HostNames {
         this(new Addresses());
     }
 
-    @Internal
     public HostNames(Addresses addresses) {
         this.addresses = addresses;
     }

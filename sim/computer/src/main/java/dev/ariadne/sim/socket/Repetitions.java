@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Finds the requests that a process repeats without a pause, regardless of the threads that send them.
@@ -20,7 +19,6 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  *
  * <p>The hooks must be disabled while exchanges are added.
  */
-@Internal
 public final class Repetitions {
     /** A retry with a pause of 10 ms stays below this number. */
     public static final int STORM = 101;

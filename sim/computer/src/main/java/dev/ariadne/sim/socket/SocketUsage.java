@@ -1,7 +1,6 @@
 package dev.ariadne.sim.socket;
 
 import java.util.List;
-import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The TCP connections whose sockets a process has open. Durations are nanoseconds.
@@ -9,7 +8,6 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * @param sentBytes the data that the process has ever sent, including that of closed sockets and datagrams
  * @param silentNanos the time since the process last sent a request or a datagram, or began to connect
  */
-@Internal
 public record SocketUsage(long sentBytes, long silentNanos, List<Connection> connections) {
     /**
      * One connection.

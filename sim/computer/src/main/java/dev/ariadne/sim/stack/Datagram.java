@@ -1,6 +1,9 @@
 package dev.ariadne.sim.stack;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /** A received UDP packet and its sender. The receiver owns the bytes. */
+@Internal
 public final class Datagram {
     private final HostPort from;
     private final Endpoint source;

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.stack;
 
 import java.net.InetSocketAddress;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** An IP address and a port. Unlike a {@link HostPort}, an endpoint distinguishes the addresses of one host. */
+@Internal
 public record Endpoint(IpAddress address, int port) implements Comparable<Endpoint> {
     public InetSocketAddress toSocketAddress() {
         return new InetSocketAddress(address.toInetAddress(), port);

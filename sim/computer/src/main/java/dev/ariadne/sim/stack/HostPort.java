@@ -3,12 +3,14 @@ package dev.ariadne.sim.stack;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.network.SimNetwork;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A host number and a port.
  *
  * @param host the process id, which is also the process's network endpoint
  */
+@Internal
 public record HostPort(int host, int port) {
     static final int PORTS_MAX = 1 << 16;
 

@@ -3,6 +3,7 @@ package dev.ariadne.sim.stack;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * An IPv4 or IPv6 address. IPv4 addresses are stored in their IPv4-mapped form. All hosts share the network 10.0.0.0/16, in which host
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
  * @param high the first eight bytes
  * @param low the last eight bytes
  */
+@Internal
 public record IpAddress(long high, long low) implements Comparable<IpAddress> {
     private static final long IPV4_PREFIX = 0xffffL << 32;
     private static final int NETWORK = 0x0a00_0000;

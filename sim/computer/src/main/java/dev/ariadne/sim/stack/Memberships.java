@@ -4,9 +4,11 @@ import java.net.BindException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The multicast groups that one UDP socket has joined, with their source filters. */
+@Internal
 public final class Memberships {
     /**
      * A group on one interface.

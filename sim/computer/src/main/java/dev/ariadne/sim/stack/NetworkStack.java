@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Packets from a host to itself bypass the network and its faults. They take a few microseconds on the host's clock, so they are not
  * delivered while that clock is frozen.
  */
+@Internal
 public final class NetworkStack implements Booted {
     private final Host host;
     private final StackSettings settings;
@@ -187,7 +188,6 @@ public final class NetworkStack implements Booted {
     }
 
     /** Returns whether a connection to an address keeps the send buffer with which Linux begins on Ethernet. */
-    @Internal
     public boolean hasSmallSendBuffer(IpAddress peer) {
         return !isLocal(peer) && varied.uses(Variation.SMALL_SEND_BUFFER);
     }
@@ -205,7 +205,6 @@ public final class NetworkStack implements Booted {
     }
 
     /** Replaces the rule that drops incoming packets. It receives the ID of the sender and the local port. */
-    @Internal
     public void firewall(BiPredicate<Integer, Integer> drops) {
         firewall = drops;
     }
@@ -280,7 +279,6 @@ public final class NetworkStack implements Booted {
     }
 
     /** Returns the ports that have had a TCP listener or a UDP socket, including those that are closed now. */
-    @Internal
     public Set<Integer> openedPorts() {
         return Collections.unmodifiableSet(openedPorts);
     }
@@ -309,7 +307,6 @@ public final class NetworkStack implements Booted {
     }
 
     @Override
-    @Internal
     public boolean isConnectedTo(int peer) {
         return connections.values().stream().anyMatch(end -> end.remote.host() == peer && end.failsWhenDisconnected());
     }
@@ -361,14 +358,12 @@ public final class NetworkStack implements Booted {
     }
 
     @Override
-    @Internal
     public Runnable delayNextMessage(int peer, Runnable onHold) {
         LateMessages.Delay delay = late.begin(peer, onHold);
         return () -> host.after(0, () -> late.end(delay).forEach(p -> receive(addressOf(peer), ownAddress, p)));
     }
 
     @Override
-    @Internal
     public Runnable loseNextConnection(int peer, Runnable onLoss) {
         LostConnections.Loss loss = lost.begin(peer, onLoss);
         return () -> {
@@ -379,7 +374,6 @@ public final class NetworkStack implements Booted {
     }
 
     @Override
-    @Internal
     public Runnable stallNextConnection(int peer, long patienceNanos, Runnable onLoss) {
         LostConnections.Loss loss = lost.begin(peer, onLoss);
         return () -> {

@@ -1,6 +1,9 @@
 package dev.ariadne.sim.stack;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /** A series of echo requests to one address, which tests whether the host is reachable. */
+@Internal
 public final class Ping implements AutoCloseable {
     final long id;
     private final NetworkStack stack;

@@ -2,6 +2,8 @@ package dev.ariadne.sim.stack;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /**
  * The socket options that take effect even before the socket is connected. An accepted connection inherits these options from its
  * listener.
@@ -11,6 +13,7 @@ import static com.google.common.base.Preconditions.checkArgument;
  * @param sendBufferBytes the capacity for data that the peer has not acknowledged
  * @param receiveBufferBytes the capacity for data that the program has not read
  */
+@Internal
 public record SocketSettings(boolean reuseAddress, boolean reusePort, int sendBufferBytes, int receiveBufferBytes) {
     public SocketSettings {
         checkArgument(sendBufferBytes > 0, "sendBufferBytes must be positive, is %s", sendBufferBytes);

@@ -2,6 +2,8 @@ package dev.ariadne.sim.stack;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /**
  * The buffer sizes and timeouts of a {@link NetworkStack}. Times are measured on the host's clock.
  *
@@ -16,6 +18,7 @@ import static com.google.common.base.Preconditions.checkArgument;
  * @param orphanNanos how long a locally closed connection waits for the peer to close its end
  * @param loopbackNanos the delay of a packet from a host to itself
  */
+@Internal
 public record StackSettings(
         int segmentBytes,
         int sendBufferBytes,

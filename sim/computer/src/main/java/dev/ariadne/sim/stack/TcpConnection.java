@@ -13,6 +13,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * One end of a TCP connection. No method blocks; to wait, register a callback with {@link #onChange}. Failures have the same exception types
  * and messages as those of JDK sockets on Linux.
  */
+@Internal
 public final class TcpConnection {
     private final TcpEnd end;
 
@@ -64,19 +65,16 @@ public final class TcpConnection {
     }
 
     /** Returns whether the end of the peer's stream has arrived, even if data before it is still unread. */
-    @Internal
     public boolean hasPeerFinished() {
         return end.input.isOver();
     }
 
     /** Returns whether the program has ended the outgoing stream. */
-    @Internal
     public boolean hasFinished() {
         return end.output.isEnding();
     }
 
     /** Returns the number of written bytes that the peer has not acknowledged. */
-    @Internal
     public int unacknowledged() {
         return end.output.buffered();
     }
@@ -92,7 +90,6 @@ public final class TcpConnection {
     }
 
     /** Resets both ends, as a router between them could, and discards the data that this end has not read. */
-    @Internal
     public void injectReset() {
         end.injectReset();
     }
@@ -166,7 +163,6 @@ public final class TcpConnection {
     }
 
     /** Sets TCP_USER_TIMEOUT, the time after which unacknowledged data or probes end the connection. The value 0 selects the default. */
-    @Internal
     public void userTimeout(long nanos) {
         end.output.userTimeoutNanos = nanos;
         end.keepAlive.userTimeoutNanos = nanos;

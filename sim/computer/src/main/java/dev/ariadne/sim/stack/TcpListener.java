@@ -6,6 +6,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A listening TCP socket. */
+@Internal
 public final class TcpListener {
     private final NetworkStack stack;
     private final Binding binding;
@@ -35,7 +36,6 @@ public final class TcpListener {
     }
 
     /** Returns the connections that are waiting to be accepted. */
-    @Internal
     public List<TcpConnection> unaccepted() {
         return List.copyOf(waiting);
     }

@@ -4,8 +4,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import java.net.BindException;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A bound TCP port. After {@link #listen} or {@link #connect}, closing the listener or the connection frees the port. */
+@Internal
 public final class TcpPort {
     private final NetworkStack stack;
     private final Binding binding;

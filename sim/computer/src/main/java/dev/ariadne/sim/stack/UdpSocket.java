@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.net.PortUnreachableException;
 import java.net.SocketException;
 import java.util.ArrayDeque;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A bound UDP socket. The network may lose, duplicate and reorder its datagrams. The receiver drops a datagram that is corrupt or does
  * not fit into the receive buffer.
  */
+@Internal
 public final class UdpSocket {
     private static final int IPV4_DATA_MAX = 65_507;
     private static final int IPV6_DATA_MAX = 65_527;

@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The tasks for which one thread waits in {@code Concurrently.run}. The report of a hang shows them, because the caller's stack is the same for every bug. */
-@Internal
 public final class AwaitedTasks {
     private static final int DESCRIBED_MAX = 4;
 

@@ -1,11 +1,9 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.observe.OperationSpan;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the operation of one thread, and reports the waits inside it. A traced run also records the span of each outermost operation. */
-@Internal
 public final class OperationWaits {
 
     private final SimThread thread;

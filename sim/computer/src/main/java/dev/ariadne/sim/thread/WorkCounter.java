@@ -1,10 +1,8 @@
 package dev.ariadne.sim.thread;
 
 import java.util.concurrent.TimeUnit;
-import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Counts the events of one process that give it a reason to send a request, other than the previous response. This does not affect the run. */
-@Internal
 public final class WorkCounter {
     /** A loop with a shorter delay can still send more than 100 requests per second, so that delay is not a backoff. */
     private static final long BACKOFF_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -79,7 +79,6 @@ public final class Chronicle {
     }
 
     /** Returns the objects of a type that were passed to {@link Trace#attach}. */
-    @Internal
     public <T> List<T> attachments(Class<T> type) {
         return attachments.stream().filter(type::isInstance).map(type::cast).toList();
     }
@@ -88,7 +87,6 @@ public final class Chronicle {
      * Returns whether an activity's text was produced by a {@link ProtocolDecoder}. The lowest bits of a connection's ID identify the
      * server's machine and port.
      */
-    @Internal
     public boolean isDecoded(Activity activity) {
         List<Integer> server = List.of((int) activity.id() >>> 16, (int) activity.id() & 0xffff);
         return activity.kind().category() == Activity.Category.NETWORK

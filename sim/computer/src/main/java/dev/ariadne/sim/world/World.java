@@ -294,13 +294,9 @@ public final class World {
      * event. Events then run as usual until the run ends, the next event {@linkplain MovableEvent cannot move}, or
      * {@code isBreak} returns true after an event.
      *
+     * @param asDriver evaluates the run's condition as the driver would
      * @return whether {@code isBreak} stopped the loop; if not, the driver must resume
      */
-    public boolean runOn(BooleanSupplier isBreak) {
-        return runOn(isBreak, BooleanSupplier::getAsBoolean);
-    }
-
-    /** @param asDriver evaluates the run's condition as the driver would */
     @Internal
     public boolean runOn(BooleanSupplier isBreak, Predicate<BooleanSupplier> asDriver) {
         hasMoved = true;

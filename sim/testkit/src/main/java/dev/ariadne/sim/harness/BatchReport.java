@@ -1,9 +1,7 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.check.Reached;
-import dev.ariadne.sim.world.Mixer;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -29,29 +27,6 @@ public record BatchReport(
         String hash) {
     public BatchReport {
         failures = List.copyOf(failures);
-    }
-
-    /** Combines the reports of several batches, in order, into one report. */
-    public static BatchReport of(List<BatchReport> parts) {
-        Reached checks = new Reached();
-        Reached buggify = new Reached();
-        Reached faults = new Reached();
-        long hash = 0;
-        for (BatchReport part : parts) {
-            checks.addAll(part.checks);
-            buggify.addAll(part.buggify);
-            faults.addAll(part.faults);
-            hash = Mixer.fold(hash, Mixer.hash(part.hash));
-        }
-        return new BatchReport(
-                parts.stream().mapToLong(BatchReport::seeds).sum(),
-                parts.stream().flatMap(part -> part.failures.stream()).toList(),
-                checks,
-                buggify,
-                faults,
-                parts.stream().mapToLong(BatchReport::events).sum(),
-                parts.stream().mapToLong(BatchReport::nanos).sum(),
-                HexFormat.of().toHexDigits(hash));
     }
 
     /** Returns the known checks, buggify points and fault effects that no run reached. */

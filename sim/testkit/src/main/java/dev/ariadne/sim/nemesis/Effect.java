@@ -1,5 +1,7 @@
 package dev.ariadne.sim.nemesis;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /**
  * Counts the faults of one kind.
  *
@@ -8,6 +10,7 @@ package dev.ariadne.sim.nemesis;
  * @param felt the faults that affected a message, a call, a process or the stored data
  * @param spared the faults that the {@link FaultAtlas} forbade
  */
+@Internal
 public record Effect(long planned, long begun, long felt, long spared) {
     public static final Effect NONE = new Effect(0, 0, 0, 0);
 

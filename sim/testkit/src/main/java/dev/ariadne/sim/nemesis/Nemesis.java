@@ -275,6 +275,7 @@ public final class Nemesis {
     }
 
     /** Returns the effects of all faults so far, keyed by the name that each kind of fault has in a plan. */
+    @Internal
     public SortedMap<String, Effect> effects() {
         TreeMap<String, Effect> effects = new TreeMap<>();
         for (FaultCase it : cases) {

@@ -90,11 +90,7 @@ public final class SerialOutcomes {
      * @param ordersIfRejected the orders that are permitted if a request with an unusual response was rejected, despite its status
      * @param hasIgnoredFailure whether the service has acknowledged a request although one of its statements failed
      */
-    public record Circumstances(List<String> statements, List<String> ordersIfRejected, boolean hasIgnoredFailure) {
-        public Circumstances(List<String> statements) {
-            this(statements, List.of(), false);
-        }
-    }
+    public record Circumstances(List<String> statements, List<String> ordersIfRejected, boolean hasIgnoredFailure) {}
 
     private record Candidate(String order, Counts expected, RowDiff diff) {}
 

@@ -43,7 +43,7 @@ class SerialOutcomesTest {
                 actual,
                 List.of("A"),
                 new SerialOutcomes.Circumstances(
-                        List.of("select b.colour from badge b where b.owner = ? and b.name = ?")));
+                        List.of("select b.colour from badge b where b.owner = ? and b.name = ?"), List.of(), false));
     }
 
     @Test
@@ -87,13 +87,14 @@ class SerialOutcomesTest {
         assertThat(outcomes.compare(
                         twice,
                         List.of("A"),
-                        new SerialOutcomes.Circumstances(List.of("update action_count set n = 1"))))
+                        new SerialOutcomes.Circumstances(List.of("update action_count set n = 1"), List.of(), false)))
                 .get()
                 .matches(found -> found.excuse() != null);
         assertThat(outcomes.compare(
                         twice,
                         List.of("A"),
-                        new SerialOutcomes.Circumstances(List.of("UPDATE app.\"action\" SET active = false"))))
+                        new SerialOutcomes.Circumstances(
+                                List.of("UPDATE app.\"action\" SET active = false"), List.of(), false)))
                 .get()
                 .matches(found -> found.excuse() == null);
     }
@@ -112,7 +113,10 @@ class SerialOutcomesTest {
         outcomes.learn("A", rows("badge", false, 1, 2));
         outcomes.learn("A", rows("badge", false, 3, 4));
 
-        assertThat(outcomes.compare(rows("badge", false, 5), List.of("A"), new SerialOutcomes.Circumstances(List.of())))
+        assertThat(outcomes.compare(
+                        rows("badge", false, 5),
+                        List.of("A"),
+                        new SerialOutcomes.Circumstances(List.of(), List.of(), false)))
                 .isPresent();
     }
 
@@ -135,7 +139,8 @@ class SerialOutcomesTest {
     }
 
     private static Optional<Mismatch> compareTickets(SerialOutcomes outcomes, String actual) {
-        return outcomes.compare(tickets(actual), List.of("A"), new SerialOutcomes.Circumstances(List.of()));
+        return outcomes.compare(
+                tickets(actual), List.of("A"), new SerialOutcomes.Circumstances(List.of(), List.of(), false));
     }
 
     @ParameterizedTest
@@ -191,7 +196,9 @@ class SerialOutcomesTest {
 
         assertThat(outcomes.unstableTables()).containsExactly("badge");
         assertThat(outcomes.compare(
-                        rows("badge", true, 2, 3), List.of("A"), new SerialOutcomes.Circumstances(List.of())))
+                        rows("badge", true, 2, 3),
+                        List.of("A"),
+                        new SerialOutcomes.Circumstances(List.of(), List.of(), false)))
                 .isEmpty();
     }
 }

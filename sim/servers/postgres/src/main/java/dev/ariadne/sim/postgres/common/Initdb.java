@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The options with which a cluster is created. A container has its own, as its image would.
@@ -24,7 +23,6 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * @param environment further variables of {@code initdb} and of the server, such as {@code TZ}
  * @param hostRules the lines of {@code pg_hba.conf} for connections from other machines
  */
-@Internal
 public record Initdb(String superuser, List<String> arguments, Map<String, String> environment, String hostRules) {
     public static final Initdb USUAL = new Initdb(
             "postgres",
