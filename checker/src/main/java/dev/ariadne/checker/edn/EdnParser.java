@@ -1,6 +1,5 @@
 package dev.ariadne.checker.edn;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -22,19 +21,22 @@ import org.jspecify.annotations.Nullable;
 public final class EdnParser {
     private static final String NAME = "[\\p{L}0-9.*+!_?$%&=<>'#:-]+";
     private static final Pattern SYMBOL = Pattern.compile("/|(?![+-]?[0-9]|[:#'])" + NAME + "(/" + NAME + ")?");
-    private static final Pattern KEYWORD = Pattern.compile("(?!:)" + NAME + "(/" + NAME + ")?");
-    private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{4}");
+    static final Pattern KEYWORD = Pattern.compile("(?!:)" + NAME + "(/" + NAME + ")?");
     private static final int DEPTH_MAX = 256;
-    private static final int WORD_MAX = 4096;
 
     /** The maximum number of input characters to quote in a message. */
     private static final int EXCERPT = 80;
 
-    /** Lists up to this length are deduplicated. */
-    private static final int SHORT = 4;
+    /** Lists up to this length, such as pairs of a key and a value, are deduplicated. Longer ones cost too much time. */
+    private static final int SHORT = 2;
 
     private final TextSource text;
     private final ValueCache recent = new ValueCache();
+
+    /** A stack with the elements of all collections that have not been closed yet. */
+    private @Nullable Object[] pending = new Object[16];
+
+    private int pendingCount;
 
     /** The current nesting depth. Invariant: depth ≤ DEPTH_MAX. */
     private int depth;
@@ -59,15 +61,13 @@ public final class EdnParser {
 
     /** Consumes and returns the opening bracket of a vector or list. Returns 0 if something else comes next. */
     public char enterSequence() {
-        skipBlank();
-        int c = text.peek();
+        int c = skipBlank();
         return c == '[' || c == '(' ? text.take() : 0;
     }
 
     /** Consumes the opening brace of a map, and returns whether there was one. */
     public boolean enterMap() {
-        skipBlank();
-        if (text.peek() != '{') {
+        if (skipBlank() != '{') {
             return false;
         }
         text.skip();
@@ -76,9 +76,11 @@ public final class EdnParser {
 
     /** Returns whether a form follows, as opposed to a closing bracket or the end of the input. */
     public boolean hasNext() {
-        skipBlank();
-        int c = text.peek();
-        return c != TextSource.END && c != ')' && c != ']' && c != '}';
+        return !isClosing(skipBlank());
+    }
+
+    private static boolean isClosing(int c) {
+        return c == TextSource.END || c == ')' || c == ']' || c == '}';
     }
 
     /**
@@ -99,8 +101,7 @@ public final class EdnParser {
 
     /** Throws unless the input has ended. */
     public void expectEnd() {
-        skipBlank();
-        int c = text.peek();
+        int c = skipBlank();
         if (c != TextSource.END) {
             throw error(text.position(), "expected the end, found '" + printable((char) c) + "'");
         }
@@ -119,27 +120,42 @@ public final class EdnParser {
 
     /** Parses the next form. */
     public @Nullable Object next() {
-        if (++depth > DEPTH_MAX) {
-            throw error(text.position(), "nested deeper than " + DEPTH_MAX);
-        }
-        skipBlank();
+        return form(skipBlank());
+    }
+
+    /** Parses the form whose first character is next. */
+    private @Nullable Object form(int first) {
+        descend();
         long start = text.position();
-        Object value = switch (text.peek()) {
+        Object value = switch (first) {
             case TextSource.END -> throw error(start, "expected a value, found the end");
             case ')', ']', '}' -> throw error(start, "expected a value, found '" + text.take() + "'");
             case '[', '(' -> list(rest(text.take(), start));
             case '{' -> map(rest(text.take(), start), start);
-            case '"' -> string(start);
+            case '"' -> Strings.EDN.parse(text, recent);
+            case ':' -> keyword(start);
             case '\\' -> character(start);
             case '#' -> dispatch(start);
             case '^' -> afterMetadata();
-            default -> atom(start);
+            default -> atom();
         };
         depth--;
         return value;
     }
 
-    private void skipBlank() {
+    private void descend() {
+        if (++depth > DEPTH_MAX) {
+            throw error(text.position(), "nested deeper than " + DEPTH_MAX);
+        }
+    }
+
+    /** Skips blanks, comments and discarded forms, and returns the next character. */
+    private int skipBlank() {
+        int c = text.skipSeparators();
+        return c > ' ' && c != ';' && c != '#' && c < 0x80 ? c : skipOtherBlanks();
+    }
+
+    private int skipOtherBlanks() {
         while (true) {
             int c = text.peek();
             if (c == ';') {
@@ -147,27 +163,46 @@ public final class EdnParser {
             } else if (c == '#' && text.ahead(1) == '_') {
                 text.skip();
                 text.skip();
+                descend();
                 next();
+                depth--;
             } else if (isBlank(c)) {
                 text.take();
             } else {
-                return;
+                return c;
             }
         }
     }
 
     /** Parses the elements up to the bracket that closes {@code open}. */
-    private Object[] rest(char open, long opened) {
-        List<@Nullable Object> elements = new ArrayList<>();
-        while (hasNext()) {
-            elements.add(next());
+    private @Nullable Object[] rest(char open, long opened) {
+        int from = pendingCount;
+        while (true) {
+            // Most elements of a long list are integers, so they take a short cut.
+            int c = text.skipSeparators();
+            long integer = c >= '0' && c <= '9' ? text.integer() : TextSource.NO_INTEGER;
+            Object element;
+            if (integer != TextSource.NO_INTEGER) {
+                element = recent.number(integer);
+            } else if (hasNext()) {
+                element = form(text.peek());
+            } else {
+                break;
+            }
+            if (pendingCount == pending.length) {
+                pending = Arrays.copyOf(pending, 2 * pendingCount);
+            }
+            pending[pendingCount++] = element;
         }
         leave(open, opened);
-        return elements.toArray();
+        @Nullable Object[] elements = new Object[pendingCount - from];
+        System.arraycopy(pending, from, elements, 0, elements.length);
+        pendingCount = from;
+        return elements;
     }
 
     private List<@Nullable Object> list(@Nullable Object[] elements) {
-        List<@Nullable Object> list = Collections.unmodifiableList(Arrays.asList(elements));
+        List<@Nullable Object> list = new ParsedList(elements);
         return elements.length > SHORT ? list : recent.same(list);
     }
 
@@ -202,7 +237,7 @@ public final class EdnParser {
                 return afterMetadata();
             }
             default -> {
-                String tag = word(start);
+                String tag = text.word(recent);
                 if (tag.startsWith(":")) {
                     return namespaced(tag.substring(1), start);
                 }
@@ -223,7 +258,7 @@ public final class EdnParser {
     }
 
     private Double symbolicNumber(long start) {
-        String name = word(start);
+        String name = text.word(recent);
         return switch (name) {
             case "#Inf" -> Double.POSITIVE_INFINITY;
             case "#-Inf" -> Double.NEGATIVE_INFINITY;
@@ -264,76 +299,13 @@ public final class EdnParser {
         return next();
     }
 
-    private String string(long start) {
-        text.mark();
-        text.skip();
-        for (int c = text.peek(); c != TextSource.END; c = text.peek()) {
-            text.take();
-            if (c == '"') {
-                String string = text.word(recent, 1, 1);
-                text.release();
-                return string;
-            }
-            if (c == '\\') {
-                StringBuilder out = new StringBuilder(text.word(recent, 1, 1));
-                text.release();
-                return escapedString(start, out);
-            }
-        }
-        throw error(start, "unterminated string");
-    }
-
-    /** Parses the rest of a string, after its first backslash. */
-    private String escapedString(long start, StringBuilder out) {
-        out.append(escape(start));
-        for (int c = text.peek(); c != TextSource.END; c = text.peek()) {
-            text.take();
-            if (c == '"') {
-                return recent.same(out.toString());
-            }
-            out.append(c == '\\' ? escape(start) : (char) c);
-        }
-        throw error(start, "unterminated string");
-    }
-
-    private char escape(long start) {
-        long here = text.position() - 1;
-        if (text.peek() == TextSource.END) {
-            throw error(start, "unterminated string");
-        }
-        char c = text.take();
-        return switch (c) {
-            case 't' -> '\t';
-            case 'r' -> '\r';
-            case 'n' -> '\n';
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case '"', '\\' -> c;
-            case 'u' -> {
-                StringBuilder hex = new StringBuilder();
-                while (hex.length() < 4 && text.peek() != TextSource.END) {
-                    hex.append(text.take());
-                }
-                yield unicode(here, hex.toString());
-            }
-            default -> throw error(here, "'\\" + printable(c) + "' is not a valid EDN escape");
-        };
-    }
-
-    private char unicode(long start, String hex) {
-        if (!HEX.matcher(hex).matches()) {
-            throw error(start, "\\u requires four hexadecimal digits");
-        }
-        return (char) Integer.parseInt(hex, 16);
-    }
-
     private Character character(long start) {
         text.skip();
         int first = text.peek();
         if (first == TextSource.END || isBlank(first)) {
             throw error(start, "a character is missing after '\\'");
         }
-        String name = text.take() + word(start);
+        String name = text.take() + text.word(recent);
         if (name.length() == 1) {
             return name.charAt(0);
         }
@@ -348,26 +320,19 @@ public final class EdnParser {
                 if (!name.startsWith("u")) {
                     throw error(start, "'\\" + printable(name) + "' is not a valid EDN character");
                 }
-                yield unicode(start, name.substring(1));
+                yield Strings.unicode(text, start, name.substring(1));
             }
         };
     }
 
-    /** Parses a number, keyword, symbol, nil, true or false. */
-    private @Nullable Object atom(long start) {
-        text.mark();
-        skipWord(start);
-        if (Numbers.isShortInteger(text)) {
-            Long number = recent.number(Numbers.shortInteger(text));
-            text.release();
-            return number;
+    /** Parses a number, symbol, nil, true or false. */
+    private @Nullable Object atom() {
+        long integer = text.integer();
+        if (integer != TextSource.NO_INTEGER) {
+            return recent.number(integer);
         }
-        boolean keyword = text.marked() > 0 && text.marked(0) == ':';
-        String word = text.word(recent, keyword ? 1 : 0, 0);
-        text.release();
-        if (keyword) {
-            return recent.keyword(word, name -> keyword(name, start));
-        }
+        long start = text.position();
+        String word = text.word(recent);
         return switch (word) {
             case "nil" -> null;
             case "true" -> true;
@@ -376,11 +341,13 @@ public final class EdnParser {
         };
     }
 
-    private Keyword keyword(String name, long start) {
-        if (!KEYWORD.matcher(name).matches()) {
-            throw error(start, "':" + printable(name) + "' is not a valid EDN value");
+    private Keyword keyword(long start) {
+        text.skip();
+        Keyword keyword = text.keyword(recent);
+        if (keyword == null) {
+            throw error(start, "':" + printable(text.word(recent)) + "' is not a valid EDN value");
         }
-        return new Keyword(name);
+        return keyword;
     }
 
     private Object numberOrSymbol(String word, long start) {
@@ -394,36 +361,11 @@ public final class EdnParser {
         throw error(start, "'" + printable(word) + "' is not a valid EDN value");
     }
 
-    /** Reads up to the next whitespace, bracket, quote or comment. */
-    private String word(long start) {
-        text.mark();
-        skipWord(start);
-        String word = text.word();
-        text.release();
-        return word;
-    }
-
-    private void skipWord(long start) {
-        while (isOfWord(text.peek())) {
-            text.skip();
-            if (text.marked() > WORD_MAX) {
-                throw error(start, "a word of more than " + WORD_MAX + " characters");
-            }
-        }
-    }
-
-    private static boolean isOfWord(int c) {
-        return switch (c) {
-            case TextSource.END, '(', ')', '[', ']', '{', '}', '"', ';', '\\' -> false;
-            default -> !isBlank(c);
-        };
-    }
-
     private static boolean isBlank(int c) {
-        return c == ' ' || c == ',' || c == '\n' || (c >= 0 && Character.isWhitespace(c));
+        return c == ',' || Character.isWhitespace(c);
     }
 
-    private static String printable(char c) {
+    static String printable(char c) {
         return printable(String.valueOf(c));
     }
 

@@ -1,7 +1,6 @@
 package dev.ariadne.checker.edn;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,7 +21,6 @@ public final class JsonParser {
     static final String EDN = "#edn";
 
     private static final int DEPTH_MAX = 256;
-    private static final int WORD_MAX = 4096;
 
     /** Limits the names that the parser remembers, because the keys of a map are names too. */
     private static final int NAMES_MAX = 256;
@@ -100,7 +98,7 @@ public final class JsonParser {
     public EdnException unexpected(String expected) {
         long here = position();
         int c = text.peek();
-        String found = c == TextSource.END ? "the end" : "'" + EdnParser.printable(String.valueOf((char) c)) + "'";
+        String found = c == TextSource.END ? "the end" : "'" + EdnParser.printable((char) c) + "'";
         return error(here, "expected " + expected + ", found " + found);
     }
 
@@ -108,15 +106,15 @@ public final class JsonParser {
     public @Nullable Object next() {
         int first = text.skipBlanks();
         if (first == '"') {
-            return string();
+            return Strings.JSON.parse(text, recent);
         }
         if (first != '{' && first != '[') {
-            long natural = text.natural();
-            if (natural < 0) {
+            long integer = text.integer();
+            if (integer == TextSource.NO_INTEGER) {
                 return literal(text.position());
             }
             // Most members of an operation are times, which would only evict other values from the cache.
-            return depth == 0 ? Long.valueOf(natural) : recent.number(natural);
+            return depth == 0 ? Long.valueOf(integer) : recent.number(integer);
         }
         if (++depth > DEPTH_MAX) {
             throw error(text.position(), "nested deeper than " + DEPTH_MAX);
@@ -151,7 +149,7 @@ public final class JsonParser {
         if (text.skipBlanks() != '"') {
             throw unexpected("a name");
         }
-        String name = string();
+        String name = Strings.JSON.parse(text, recent);
         if (!enter(':')) {
             throw unexpected("':'");
         }
@@ -204,7 +202,7 @@ public final class JsonParser {
             elements.add(next());
             more = goesOn(']');
         }
-        return Collections.unmodifiableList(Arrays.asList(elements.toArray()));
+        return new ParsedList(elements.toArray());
     }
 
     /** Consumes a comma and returns true, or consumes {@code close} and returns false. */
@@ -218,82 +216,10 @@ public final class JsonParser {
         return false;
     }
 
-    private String string() {
-        String plain = text.plainString(recent);
-        if (plain != null) {
-            return plain;
-        }
-        long start = text.position();
-        text.skip();
-        StringBuilder out = new StringBuilder();
-        for (int c = text.peek(); c != TextSource.END; c = text.peek()) {
-            if (c < ' ') {
-                throw error(text.position(), "a control character in a string");
-            }
-            text.skip();
-            if (c == '"') {
-                return recent.same(out.toString());
-            }
-            out.append(c == '\\' ? escape() : (char) c);
-        }
-        throw error(start, "unterminated string");
-    }
-
-    private char escape() {
-        long here = text.position() - 1;
-        int c = text.peek();
-        if (c == TextSource.END) {
-            throw error(here, "unterminated string");
-        }
-        text.take();
-        return switch (c) {
-            case 't' -> '\t';
-            case 'r' -> '\r';
-            case 'n' -> '\n';
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case '"', '\\', '/' -> (char) c;
-            case 'u' -> unicode(here);
-            default ->
-                throw error(
-                        here, "'\\" + EdnParser.printable(String.valueOf((char) c)) + "' is not a valid JSON escape");
-        };
-    }
-
-    private char unicode(long start) {
-        int unit = 0;
-        for (int i = 0; i < 4; i++) {
-            int c = text.peek();
-            int digit = c < 0x80 && c >= 0 ? Character.digit(c, 16) : -1;
-            if (digit < 0) {
-                throw error(start, "\\u requires four hexadecimal digits");
-            }
-            text.skip();
-            unit = 16 * unit + digit;
-        }
-        return (char) unit;
-    }
-
     private @Nullable Object literal(long start) {
-        text.mark();
-        while (isOfWord(text.peek())) {
-            text.skip();
-            if (text.marked() > WORD_MAX) {
-                throw error(start, "a word of more than " + WORD_MAX + " characters");
-            }
-        }
-        if (text.marked() == 0) {
-            text.release();
-            throw unexpected("a JSON value");
-        }
-        Object value = Numbers.isShortInteger(text) ? (Object) recent.number(Numbers.shortInteger(text)) : null;
-        String word = value == null ? text.word(recent, 0, 0) : "";
-        text.release();
-        return value != null ? value : named(word, start);
-    }
-
-    private @Nullable Object named(String word, long start) {
+        String word = text.word(recent);
         return switch (word) {
+            case "" -> throw unexpected("a JSON value");
             case "null" -> null;
             case "true" -> true;
             case "false" -> false;
@@ -305,15 +231,5 @@ public final class JsonParser {
                 yield number;
             }
         };
-    }
-
-    private static boolean isOfWord(int c) {
-        return (c >= '0' && c <= '9')
-                || (c >= 'a' && c <= 'z')
-                || (c >= 'A' && c <= 'Z')
-                || c == '-'
-                || c == '+'
-                || c == '.'
-                || c == '_';
     }
 }

@@ -15,35 +15,7 @@ final class Numbers {
             Pattern.compile("([+-]?(?:0|[1-9][0-9]*)(?:\\.[0-9]*)?(?:[eE][+-]?[0-9]+)?)(M?)");
     private static final Pattern JSON = Pattern.compile("-?(?:0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
-    /** Any number with this many digits fits into a long. */
-    private static final int SHORT_DIGITS = 18;
-
     private Numbers() {}
-
-    /** Returns whether the text read since the mark is an integer that certainly fits into a long. */
-    static boolean isShortInteger(TextSource text) {
-        int length = text.marked();
-        int first = length > 1 && text.marked(0) == '-' ? 1 : 0;
-        if (length == first || length > SHORT_DIGITS || (text.marked(first) == '0' && length > first + 1)) {
-            return false;
-        }
-        for (int i = first; i < length; i++) {
-            if (text.marked(i) < '0' || text.marked(i) > '9') {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Parses the text read since the mark, which must satisfy {@link #isShortInteger}. */
-    static long shortInteger(TextSource text) {
-        boolean negative = text.marked(0) == '-';
-        long value = 0;
-        for (int i = negative ? 1 : 0; i < text.marked(); i++) {
-            value = 10 * value + text.marked(i) - '0';
-        }
-        return negative ? -value : value;
-    }
 
     /** Parses an EDN number, or returns null. EDN does not allow octal numbers such as {@code 007}. */
     static @Nullable Object edn(String word) {

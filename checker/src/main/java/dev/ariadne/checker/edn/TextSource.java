@@ -12,18 +12,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A buffered stream of characters that tracks line and column. A leading byte order mark is skipped.
- *
- * <p>Characters read since {@link #mark} stay in the buffer, so that a word is always contiguous.
- */
+/** A buffered stream of characters that tracks line and column. A leading byte order mark is skipped. */
 public final class TextSource {
     /** The value of {@link #peek} at the end of the input. */
     static final int END = -1;
 
+    /** The result of {@link #integer} if it has consumed nothing. */
+    static final long NO_INTEGER = Long.MIN_VALUE;
+
     private static final int BUFFER = 1 << 16;
-    private static final int MARKED_MAX = 1 << 24;
+    private static final int WORD_MAX = 4096;
     private static final int AHEAD_MAX = BUFFER;
+
+    /** Whether each ASCII character ends a word. */
+    private static final boolean[] ENDS_WORD = new boolean[128];
+
+    static {
+        for (int c = 0; c < ENDS_WORD.length; c++) {
+            ENDS_WORD[c] = Character.isWhitespace(c) || ",()[]{}\";\\".indexOf(c) >= 0;
+        }
+    }
 
     private final String name;
     private final @Nullable InputStream in;
@@ -41,9 +49,6 @@ public final class TextSource {
 
     private int limit;
 
-    /** The buffer offset of the first character to keep, or -1. Invariant: mark ≤ at. */
-    private int mark = -1;
-
     /** The input offset of the buffer's first character. */
     private long base;
 
@@ -53,6 +58,7 @@ public final class TextSource {
     private long lineStart;
 
     private char lastLineEnd;
+    private int wordHash;
 
     private TextSource(String name, @Nullable InputStream in, Charset charset, char[] buffer, int limit) {
         this.name = name;
@@ -143,6 +149,19 @@ public final class TextSource {
         return c;
     }
 
+    /** Skips spaces and commas within the buffer, and returns the next character, or {@link #END} at the buffer's end. */
+    int skipSeparators() {
+        char[] chars = buffer;
+        for (int i = at, end = limit; i < end; i++) {
+            char c = chars[i];
+            if (c != ' ' && c != ',') {
+                at = i;
+                return c;
+            }
+        }
+        return END;
+    }
+
     /** Skips spaces, tabs and line ends, and returns the next character or {@link #END}. */
     int skipBlanks() {
         if (at < limit && buffer[at] > ' ') {
@@ -200,22 +219,63 @@ public final class TextSource {
     }
 
     /**
-     * Consumes a non-negative JSON integer, and returns it. Returns -1 and consumes nothing if another text is next, if
-     * the integer is close to the largest long, or if the comma or bracket after it is not the next character in the buffer.
+     * Consumes a decimal integer, and returns it. Returns {@link #NO_INTEGER} and consumes nothing if another word is
+     * next, if the integer is close to the limits of a long, or if it does not end within the buffer.
      */
-    long natural() {
+    long integer() {
         char[] chars = buffer;
+        int end = limit;
+        int first = at < end && chars[at] == '-' ? at + 1 : at;
         long value = 0;
-        int i = at;
-        for (int end = limit; i < end && chars[i] >= '0' && chars[i] <= '9' && value < Long.MAX_VALUE / 10; i++) {
+        int i = first;
+        for (; i < end && chars[i] >= '0' && chars[i] <= '9' && value < Long.MAX_VALUE / 10; i++) {
             value = 10 * value + chars[i] - '0';
         }
-        boolean isWellFormed = i > at && i < limit && (chars[at] != '0' || i == at + 1);
-        if (!isWellFormed || (chars[i] != ',' && chars[i] != '}' && chars[i] != ']')) {
-            return -1;
+        if (i == first || i == end || (chars[first] == '0' && i > first + 1) || !endsWord(chars[i])) {
+            return NO_INTEGER;
         }
+        value = first == at ? value : -value;
         at = i;
         return value;
+    }
+
+    /** Consumes the text up to the next blank, bracket, quote, backslash or comment, and returns it as a shared string. */
+    String word(ValueCache recent) {
+        int length = measureWord();
+        at += length;
+        return recent.string(buffer, at - length, at, wordHash);
+    }
+
+    /** Consumes the name of a keyword. Returns null and consumes nothing if the name is not valid. */
+    @Nullable
+    Keyword keyword(ValueCache recent) {
+        int length = measureWord();
+        Keyword keyword = recent.keyword(buffer, at, at + length, wordHash);
+        at += keyword == null ? 0 : length;
+        return keyword;
+    }
+
+    /** Loads the next word into the buffer, sets {@link #wordHash}, and returns the word's length. */
+    private int measureWord() {
+        int length = 0;
+        int hash = 0;
+        do {
+            char[] chars = buffer;
+            int to = at + length;
+            for (int end = limit; to < end && !endsWord(chars[to]); to++) {
+                hash = 31 * hash + chars[to];
+            }
+            length = to - at;
+            if (length > WORD_MAX) {
+                throw error(position(), "a word of more than " + WORD_MAX + " characters");
+            }
+        } while (at + length == limit && fill());
+        wordHash = hash;
+        return length;
+    }
+
+    private static boolean endsWord(char c) {
+        return c < ENDS_WORD.length ? ENDS_WORD[c] : Character.isWhitespace(c);
     }
 
     /** Returns whether a result of {@link #peek} ends a line. Lines end with LF, CRLF or CR. */
@@ -233,38 +293,6 @@ public final class TextSource {
     /** Consumes the next character, which must not end a line. */
     void skip() {
         at++;
-    }
-
-    /** Keeps the following characters in the buffer until {@link #release}. */
-    void mark() {
-        mark = at;
-    }
-
-    /** Returns the number of characters consumed since {@link #mark}. */
-    int marked() {
-        return at - mark;
-    }
-
-    /** Returns the character at an offset from the mark. */
-    char marked(int index) {
-        return buffer[mark + index];
-    }
-
-    /**
-     * Returns the text since the mark as a shared string. The first {@code first} characters and the last {@code last}
-     * characters are removed.
-     */
-    String word(ValueCache recent, int first, int last) {
-        return recent.string(buffer, mark + first, at - last);
-    }
-
-    /** Returns the text since the mark. */
-    String word() {
-        return new String(buffer, mark, at - mark);
-    }
-
-    void release() {
-        mark = -1;
     }
 
     /** Returns the line and column of the next character, packed into one number for {@link #error}. */
@@ -310,16 +338,11 @@ public final class TextSource {
     }
 
     private void makeRoom() {
-        int keep = mark < 0 ? at : mark;
-        System.arraycopy(buffer, keep, buffer, 0, limit - keep);
-        base += keep;
-        at -= keep;
-        limit -= keep;
-        mark = mark < 0 ? mark : 0;
+        System.arraycopy(buffer, at, buffer, 0, limit - at);
+        base += at;
+        limit -= at;
+        at = 0;
         if (limit > buffer.length / 2) {
-            if (buffer.length >= MARKED_MAX) {
-                throw error(position(), "a value of more than " + MARKED_MAX / 2 + " characters");
-            }
             buffer = Arrays.copyOf(buffer, 2 * buffer.length);
         }
     }

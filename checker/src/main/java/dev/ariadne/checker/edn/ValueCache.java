@@ -1,6 +1,6 @@
 package dev.ariadne.checker.edn;
 
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fixed-size cache that deduplicates recently parsed values. It saves memory because histories repeat their values,
@@ -17,23 +17,20 @@ final class ValueCache {
 
     private final Keyword[] keywords = new Keyword[1 << 10];
 
+    /** The slot of a number is its lowest bits, because recent numbers are usually close to each other. */
+    private final Long[] numbers = new Long[SLOTS];
+
     Long number(long value) {
-        int hash = Long.hashCode(value);
-        int slot = slot(hash);
-        if (hashes[slot] == hash && slots[slot] instanceof Long known && known == value) {
-            return known;
+        int slot = (int) value & SLOTS - 1;
+        Long known = numbers[slot];
+        if (known == null || known != value) {
+            known = value;
+            numbers[slot] = known;
         }
-        Long number = value;
-        slots[slot] = number;
-        hashes[slot] = hash;
-        return number;
+        return known;
     }
 
-    String string(char[] chars, int from, int to) {
-        return string(chars, from, to, hash(chars, from, to));
-    }
-
-    /** Like {@link #string(char[], int, int)}, for a caller that has the string's hash code. */
+    /** Returns a range of characters as a string. {@code hash} must be the hash code of that string. */
     String string(char[] chars, int from, int to, int hash) {
         int slot = slot(hash);
         if (hashes[slot] == hash && slots[slot] instanceof String known && equal(known, chars, from, to)) {
@@ -45,12 +42,17 @@ final class ValueCache {
         return string;
     }
 
-    /** Returns the cached keyword with that name, or creates it with {@code make}. */
-    Keyword keyword(String name, Function<String, Keyword> make) {
-        int slot = spread(name.hashCode()) & keywords.length - 1;
+    /** Like {@link #string}, for a keyword. Returns null if its name is not valid. */
+    @Nullable
+    Keyword keyword(char[] chars, int from, int to, int hash) {
+        int slot = spread(hash) & keywords.length - 1;
         Keyword known = keywords[slot];
-        if (known == null || !known.name().equals(name)) {
-            known = make.apply(name);
+        if (known == null || !equal(known.name(), chars, from, to)) {
+            String name = new String(chars, from, to - from);
+            if (!EdnParser.KEYWORD.matcher(name).matches()) {
+                return null;
+            }
+            known = new Keyword(name.intern()); // the readers compare it with constants
             keywords[slot] = known;
         }
         return known;
@@ -61,7 +63,7 @@ final class ValueCache {
         int hash = value.hashCode();
         int slot = slot(hash);
         Object known = slots[slot];
-        if (known != null && known.getClass() == value.getClass() && known.equals(value)) {
+        if (hashes[slot] == hash && known != null && known.getClass() == value.getClass() && known.equals(value)) {
             @SuppressWarnings("unchecked") // the classes were compared above
             T same = (T) known;
             return same;
@@ -78,15 +80,6 @@ final class ValueCache {
     private static int spread(int hash) {
         int product = hash * 0x9e3779b9;
         return product ^ product >>> 16;
-    }
-
-    /** Computes the same hash as {@link String#hashCode}. */
-    private static int hash(char[] chars, int from, int to) {
-        int hash = 0;
-        for (int i = from; i < to; i++) {
-            hash = 31 * hash + chars[i];
-        }
-        return hash;
     }
 
     private static boolean equal(String string, char[] chars, int from, int to) {

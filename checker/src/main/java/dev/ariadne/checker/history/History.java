@@ -4,12 +4,15 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable list of operations in order of invocation. */
@@ -49,6 +52,25 @@ public final class History {
             byKey.computeIfAbsent(operation.key(), unused -> new ArrayList<>()).add(operation);
         }
         return Collections.unmodifiableMap(byKey);
+    }
+
+    /** Passes all invocations and completions to a listener, in the order of their events. */
+    @Internal
+    public void replay(EventListener listener) {
+        PriorityQueue<Operation> running = new PriorityQueue<>(Comparator.comparingInt(Operation::completedEvent));
+        for (Operation operation : operations) {
+            while (!running.isEmpty()
+                    && running.element().completedEvent() < operation.invoked().event()) {
+                listener.completed(running.remove());
+            }
+            listener.invoked(operation);
+            if (operation.completed() != null) {
+                running.add(operation);
+            }
+        }
+        while (!running.isEmpty()) {
+            listener.completed(running.remove());
+        }
     }
 
     /**

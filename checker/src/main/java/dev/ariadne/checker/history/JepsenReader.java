@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,15 +42,18 @@ import org.jspecify.annotations.Nullable;
  * known. {@link ReadOptions#outcome} names the outcomes of such records.
  */
 public final class JepsenReader {
-    /** An operation that has not completed. {@code paired} is true if its key was part of its value. */
-    private record Open(int id, boolean paired) {}
-
-    /** The id of an open operation whose function is omitted. */
-    private static final int OMITTED = -1;
+    /**
+     * An operation that has not completed.
+     *
+     * @param operation null if its function is omitted
+     * @param index its place in {@link #operations}
+     * @param paired whether its key was part of its value
+     */
+    private record Open(@Nullable Operation operation, int index, boolean paired) {}
 
     private EventSource source;
     private final ReadOptions options;
-    private final Recorder recorder = new Recorder();
+    private final List<Operation> operations = new ArrayList<>();
     private final RawEvent event = new RawEvent();
     private final Clients clients = new Clients();
     private final Map<Long, Open> open = new LinkedHashMap<>();
@@ -57,6 +61,12 @@ public final class JepsenReader {
     private final RecordMembers names;
     private final RecordOutcomes outcomes;
     private final UnusedMembers unused;
+
+    /** Receives the operations instead of {@link #operations}, unless it is null. */
+    private @Nullable EventListener listener;
+
+    /** The number of the current event. */
+    private int number;
 
     private long lastIndex = -1;
     private boolean anyInvoked;
@@ -82,9 +92,24 @@ public final class JepsenReader {
 
     /** Like {@link #record(String, InputStream, ReadOptions)}, for a file or a directory of Jepsen's store. */
     public static Recording record(Path file, ReadOptions options) throws IOException {
+        return stream(file, options, null);
+    }
+
+    /**
+     * Like {@link #record(Path, ReadOptions)}, but passes the events to a listener instead of keeping them. The result
+     * then has no operations. If the reader must sort the file or split its keys, the result has all operations instead,
+     * and the listener receives none.
+     */
+    @Internal
+    public static Recording stream(Path file, ReadOptions options, @Nullable EventListener listener)
+            throws IOException {
         Path history = StoreDirectory.history(file);
         try (InputStream in = Files.newInputStream(history)) {
-            return record(history.toString(), in, options);
+            JepsenReader reader = new JepsenReader(TextSource.of(history.toString(), in), options);
+            reader.listener = options.isByTime || options.isKeyed ? null : listener;
+            return reader.recording();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -149,9 +174,10 @@ public final class JepsenReader {
         }
         for (; more; more = source.read(event)) {
             event();
+            number++;
         }
         outcomes.finish();
-        History history = recorder.history();
+        History history = new History(operations);
         List<String> remarks = new ArrayList<>(clock.remarks());
         remarks.addAll(unused.remarks());
         return new Recording(late ? KeyedValues.apart(history) : history, remarks);
@@ -164,7 +190,6 @@ public final class JepsenReader {
         }
         Object client = Clients.client(event.process);
         if (client == null) {
-            recorder.skipEvent();
             return;
         }
         if (!(client instanceof Long) && !Clients.isName(client)) {
@@ -174,8 +199,7 @@ public final class JepsenReader {
         String type = String.valueOf(RawEvent.name(event.type));
         boolean tells = type.equals("info") || (event.type == null && !(client instanceof String));
         if (tells && Clients.isName(client) && !open.containsKey(process)) {
-            recorder.skipEvent(); // an informational event, not an operation
-            return;
+            return; // an informational event, not an operation
         }
         long nanos = clock.read(event);
         if (type.equals("invoke")) {
@@ -253,8 +277,7 @@ public final class JepsenReader {
             throw error("process " + client + " invokes while its last operation is open" + clock.hint());
         }
         if (options.omitted.contains(RawEvent.text(event.function))) {
-            recorder.skipEvent();
-            open.put(process, new Open(OMITTED, false));
+            open.put(process, new Open(null, -1, false));
             return;
         }
         noteUnused(false);
@@ -262,13 +285,17 @@ public final class JepsenReader {
         late |= options.isKeyed && !event.hasKey() && event.value == null;
         Object key = paired ? pair().get(0) : event.key;
         Object input = paired ? pair().get(1) : event.value;
-        String function = function(isTransaction(input) ? Transaction.FUNCTION : null);
-        int id = recorder.invoke(process, key, function, input, nanos);
+        String function = function(event.function == null && isTransaction(input) ? Transaction.FUNCTION : null);
+        Operation operation =
+                new Operation(process, key, function, input, Outcome.UNKNOWN, null, new Moment(number, nanos), null);
+        operation = client instanceof Long ? operation : operation.named(client);
         anyInvoked = true;
-        if (!(client instanceof Long)) {
-            recorder.name(id, client);
+        open.put(process, new Open(operation, operations.size(), paired));
+        if (listener == null) {
+            operations.add(operation);
+        } else {
+            listener.invoked(operation);
         }
-        open.put(process, new Open(id, paired));
     }
 
     private void complete(long process, Object client, Meaning meaning, long nanos) {
@@ -280,14 +307,13 @@ public final class JepsenReader {
                             + ", and if the events are out of order, use --by-time";
             throw error("process " + client + " completes an operation that it never invoked" + remedy);
         }
-        if (invoked.id == OMITTED) {
+        Operation operation = invoked.operation;
+        if (operation == null) {
             if (event.function != null && !options.omitted.contains(RawEvent.text(event.function))) {
                 throw error("process " + client + " completes an operation that it never invoked");
             }
-            recorder.skipEvent();
             return;
         }
-        Operation operation = recorder.operation(invoked.id);
         String function = function(operation.function());
         if (!operation.function().equals(function)) {
             throw error("process " + client + " invoked " + EdnWriter.excerpt(new Keyword(operation.function()))
@@ -295,13 +321,29 @@ public final class JepsenReader {
         }
         Outcome outcome = meaning.outcome(function, operation.input());
         noteUnused(meaning != Meaning.OK);
+        Object input = operation.input();
+        Object output = null;
         if (outcome == Outcome.OK) {
-            Object answer = meaning.output(function, answer(operation, invoked.paired));
-            rejectMisplacedResult(function, answer);
-            recorder.complete(invoked.id, outcome, answer, nanos);
+            output = meaning.output(function, answer(operation, invoked.paired));
+            rejectMisplacedResult(function, output);
         } else {
-            recorder.completeWithoutAnswer(invoked.id, outcome, lateInput(operation, invoked.paired), nanos);
+            input = fullerInput(input, lateInput(operation, invoked.paired));
         }
+        Operation completed = operation.like(operation.key(), input, outcome, output, new Moment(number, nanos));
+        if (listener == null) {
+            operations.set(invoked.index, completed);
+        } else {
+            listener.completed(completed);
+        }
+    }
+
+    /** Prefers the argument of a completion if the invocation had none, or if it adds results to a transaction's steps. */
+    private static @Nullable Object fullerInput(@Nullable Object invoked, @Nullable Object completed) {
+        boolean addsResults = invoked instanceof List<?> requested
+                && completed instanceof List<?> actual
+                && isTransaction(actual)
+                && TransactionSteps.firstDifference(requested, actual) < 0;
+        return invoked == null || addsResults ? completed : invoked;
     }
 
     /** Rejects an event that has the value of a read, or a false comparison, in the member of a record. */

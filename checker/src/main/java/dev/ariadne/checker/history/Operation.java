@@ -130,6 +130,10 @@ public sealed class Operation permits NamedOperation {
         return completedEvent == NEVER ? null : new Moment(completedEvent, completedNanos);
     }
 
+    int completedEvent() {
+        return completedEvent;
+    }
+
     /** Returns whether the client received a response. If it did not, a model considers only the operation's effect. */
     public boolean ok() {
         return outcome == Outcome.OK;

@@ -2,7 +2,6 @@ package dev.ariadne.checker.history;
 
 import java.util.Collection;
 import java.util.Set;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,11 +82,5 @@ public final class ReadOptions {
         ReadOptions copy = copy();
         copy.keepsSessions = true;
         return copy;
-    }
-
-    /** Returns whether a file of events needs no option. */
-    @Internal
-    public boolean isPlain() {
-        return !isKeyed && !isByTime && !isStrict && omitted.isEmpty() && outcome == null;
     }
 }

@@ -196,7 +196,7 @@ public final class Recorder {
         long nanos = clock.getAsLong();
         synchronized (this) {
             int id = invoke(processes.acquire(name), recordedKey, function, recordedInput, nanos);
-            name(id, name);
+            operations.set(id, operation(id).named(name));
             return id;
         }
     }
@@ -250,18 +250,8 @@ public final class Recorder {
 
     /** Records the completion of operation {@code id}. The output must be null unless the outcome is {@code OK}. */
     public synchronized void complete(int id, Outcome outcome, @Nullable Object output, long nanos) {
-        complete(id, open(id).input(), outcome, output, nanos);
-    }
-
-    /** Records a completion without a response. {@code input} is used if the invocation had none. */
-    void completeWithoutAnswer(int id, Outcome outcome, @Nullable Object input, long nanos) {
-        Object known = open(id).input();
-        complete(id, known == null ? input : known, outcome, null, nanos);
-    }
-
-    private void complete(int id, @Nullable Object input, Outcome outcome, @Nullable Object output, long nanos) {
         Operation open = open(id);
-        operations.set(id, open.like(open.key(), input, outcome, output, new Moment(events, nanos)));
+        operations.set(id, open.like(open.key(), open.input(), outcome, output, new Moment(events, nanos)));
         events++;
         RecorderListener.report(outcome.name());
     }
@@ -271,16 +261,6 @@ public final class Recorder {
         Operation open = operations.get(id);
         checkArgument(open.completed() == null, "operation %s completes twice", id);
         return open;
-    }
-
-    /** Sets the client name of an open operation. */
-    void name(int id, Object client) {
-        operations.set(id, open(id).named(client));
-    }
-
-    /** Skips an event number, for an event that does not belong to a client. */
-    void skipEvent() {
-        events++;
     }
 
     /** Returns the current state of operation {@code id}. */

@@ -18,22 +18,28 @@ public final class TransactionSteps {
      */
     public static @Nullable Object of(Operation operation) {
         Object response = operation.output();
-        // A client that chooses its steps during the transaction has no request.
-        if (response instanceof List<?> actual
-                && operation.input() instanceof List<?> requested
-                && !requested.isEmpty()) {
-            for (int i = 0; i < Math.max(requested.size(), actual.size()); i++) {
-                if (i >= requested.size() || i >= actual.size() || !matches(requested.get(i), actual.get(i))) {
-                    throw new IllegalArgumentException(
-                            "event " + operation.invoked().event() + " of process "
-                                    + operation.client() + ": step " + (i + 1) + " is " + step(requested, i)
-                                    + " in the request, but " + step(actual, i) + " in the response at event "
-                                    + operation.deadline()
-                                    + "; a response must repeat the steps of its request");
-                }
+        if (response instanceof List<?> actual && operation.input() instanceof List<?> requested) {
+            int i = firstDifference(requested, actual);
+            if (i >= 0) {
+                throw new IllegalArgumentException(
+                        "event " + operation.invoked().event() + " of process "
+                                + operation.client() + ": step " + (i + 1) + " is " + step(requested, i)
+                                + " in the request, but " + step(actual, i) + " in the response at event "
+                                + operation.deadline() + "; a response must repeat the steps of its request");
             }
         }
         return response == null ? operation.input() : response;
+    }
+
+    /** Returns the index of the first step in which a response does not repeat its request, or -1. */
+    static int firstDifference(List<?> requested, List<?> actual) {
+        // A client that chooses its steps during the transaction has an empty request.
+        for (int i = 0; !requested.isEmpty() && i < Math.max(requested.size(), actual.size()); i++) {
+            if (i >= requested.size() || i >= actual.size() || !matches(requested.get(i), actual.get(i))) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     private static String step(List<?> steps, int index) {

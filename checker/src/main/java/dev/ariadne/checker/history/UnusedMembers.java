@@ -1,14 +1,11 @@
 package dev.ariadne.checker.history;
 
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Collects the members that a reader does not use, so that the report names each of them once. */
-@Internal
-public final class UnusedMembers {
+final class UnusedMembers {
     private static final int NAMED_MAX = 20;
 
     private final EventSource source;
@@ -30,12 +27,8 @@ public final class UnusedMembers {
         names.add(name);
     }
 
-    List<String> remarks() {
-        return remarks(names);
-    }
-
     /** Returns the remark that names the members, or nothing if there are none. */
-    public static List<String> remarks(Collection<String> names) {
+    List<String> remarks() {
         if (names.isEmpty()) {
             return List.of();
         }
@@ -44,7 +37,7 @@ public final class UnusedMembers {
     }
 
     /** Returns whether Jepsen adds this member to a completion that has not succeeded, which makes it part of the format. */
-    public static boolean explainsFailure(String name) {
+    static boolean explainsFailure(String name) {
         return name.equals("error") || name.equals("exception");
     }
 }

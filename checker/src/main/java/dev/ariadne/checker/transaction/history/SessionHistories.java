@@ -22,6 +22,8 @@ final class SessionHistories {
     private static final Pattern DBCOP = Pattern.compile("\\[([^\\]]*)\\](!?)");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final Pattern DBCOP_STEP = Pattern.compile("([A-Za-z_]\\w*)(:=|==)(\\d+|\\?)");
+    private static final Pattern DBCOP_START = Pattern.compile("//|\\[\\s*" + DBCOP_STEP);
+    private static final Pattern JSON_EVENTS = Pattern.compile("\"events\"\\s*:\\s*\\[");
 
     /** A step. A read with a null value found the register empty. */
     private record Step(boolean read, Object key, @Nullable Object value) {}
@@ -40,12 +42,13 @@ final class SessionHistories {
     /** Returns whether the start of a text matches one of these formats. */
     static boolean has(String beginning) {
         String begin = beginning.stripLeading();
-        return PLUME.matcher(begin).lookingAt() || isDbcop(begin) || begin.contains("\"events\"");
+        return PLUME.matcher(begin).lookingAt()
+                || isDbcop(begin)
+                || JSON_EVENTS.matcher(begin).find();
     }
 
     private static boolean isDbcop(String begin) {
-        return begin.startsWith("//")
-                || (begin.startsWith("[") && DBCOP_STEP.matcher(begin).find());
+        return DBCOP_START.matcher(begin).lookingAt();
     }
 
     /** Parses a text in one of these formats. */

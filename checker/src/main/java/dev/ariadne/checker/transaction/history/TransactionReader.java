@@ -2,9 +2,9 @@ package dev.ariadne.checker.transaction.history;
 
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
+import dev.ariadne.checker.history.EventListener;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
-import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.ReadOptions;
@@ -15,9 +15,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,12 @@ public final class TransactionReader {
 
     private final TransactionRecorder recorder;
     private final ObjectKind kind;
+
+    /** A transaction that has not completed, with its number in the recorder. */
+    private record Open(Operation operation, int number) {}
+
+    /** The open transactions by their invocation events. */
+    private final Map<Integer, Open> open = new LinkedHashMap<>();
 
     private TransactionReader(ObjectKind kind) {
         this.kind = kind;
@@ -53,21 +60,13 @@ public final class TransactionReader {
 
     /** Like {@link #read(Path, ObjectKind)}, with options. A level without real time needs {@link ReadOptions#keepingSessions}. */
     public static TransactionHistory read(Path file, ObjectKind kind, ReadOptions options) throws IOException {
-        TransactionHistory history = options.isPlain() ? readDirectly(file, kind) : null;
-        return history != null ? history : of(JepsenReader.record(file, options), kind);
-    }
-
-    /** Reads a file of plain events or of sessions. Returns null if the file needs {@link JepsenReader}. */
-    private static @Nullable TransactionHistory readDirectly(Path file, ObjectKind kind) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            return null;
+        TransactionHistory sessions =
+                kind == ObjectKind.RW_REGISTER && Files.isRegularFile(file) ? sessions(file) : null;
+        if (sessions != null) {
+            return sessions;
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            return FastReader.read(in, kind);
-        } catch (FastReader.UnusualException e) {
-            // The general readers handle more forms, and report errors.
-            return kind == ObjectKind.RW_REGISTER ? sessions(file) : null;
-        }
+        TransactionReader reader = new TransactionReader(kind);
+        return reader.finish(JepsenReader.stream(file, options, reader.new Events()));
     }
 
     /** Reads a file that has sessions but no times. Returns null if the file has a different format. */
@@ -86,49 +85,36 @@ public final class TransactionReader {
 
     /** Like {@link #of(History, ObjectKind)}, and keeps the remarks on how the history was read. */
     public static TransactionHistory of(Recording recording, ObjectKind kind) {
-        TransactionReader reader = new TransactionReader(kind);
-        reader.recorder.remarks = recording.remarks();
-        return reader.read(recording.history().operations());
+        return new TransactionReader(kind).finish(recording);
     }
 
-    private TransactionHistory read(List<Operation> operations) {
-        List<Operation> ended = new ArrayList<>(operations);
-        ended.removeIf(operation -> operation.completed() == null);
-        ended.sort(Comparator.comparingInt(TransactionReader::end));
-        int lastInvoked = operations.isEmpty()
-                ? -1
-                : operations.get(operations.size() - 1).invoked().event();
-        int[] numbers = new int[lastInvoked + 1];
-        int next = 0;
-        for (Operation operation : operations) {
-            while (next < ended.size()
-                    && end(ended.get(next)) < operation.invoked().event()) {
-                complete(ended.get(next++), numbers);
-            }
-            recorder.skipTo(operation.invoked().event());
-            numbers[operation.invoked().event()] = recorder.invoke(operation.process(), operation.clientId());
+    /** Adds the operations of a recording, and ends the transactions that have never completed. */
+    private TransactionHistory finish(Recording recording) {
+        recording.history().replay(new Events());
+        for (Open each : open.values()) {
+            steps(each.operation);
+            recorder.abandon(each.number);
         }
-        while (next < ended.size()) {
-            complete(ended.get(next++), numbers);
-        }
-        for (Operation operation : operations) {
-            if (operation.completed() == null) {
-                steps(operation);
-                recorder.abandon(numbers[operation.invoked().event()]);
-            }
-        }
+        recorder.remarks = recording.remarks();
         return recorder.history();
     }
 
-    private static int end(Operation operation) {
-        Moment completed = operation.completed();
-        return completed == null ? Integer.MAX_VALUE : completed.event();
-    }
+    private final class Events implements EventListener {
+        @Override
+        public void invoked(Operation operation) {
+            int event = operation.invoked().event();
+            recorder.skipTo(event);
+            open.put(event, new Open(operation, recorder.invoke(operation.process(), operation.clientId())));
+        }
 
-    private void complete(Operation operation, int[] numbers) {
-        recorder.skipTo(end(operation));
-        steps(operation);
-        recorder.complete(numbers[operation.invoked().event()], operation.outcome());
+        @Override
+        public void completed(Operation operation) {
+            Open invoked =
+                    Objects.requireNonNull(open.remove(operation.invoked().event()));
+            recorder.skipTo(Objects.requireNonNull(operation.completed()).event());
+            steps(operation);
+            recorder.complete(invoked.number, operation.outcome());
+        }
     }
 
     private void steps(Operation operation) {

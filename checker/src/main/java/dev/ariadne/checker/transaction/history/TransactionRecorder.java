@@ -62,22 +62,8 @@ public final class TransactionRecorder {
 
     /** Begins a transaction and returns its number. */
     public int invoke(@Nullable Object process) {
-        return begin(processNames.number(process));
-    }
-
-    /** Like {@link #invoke(Object)}, for a process that reports show under its client's id. */
-    int invoke(long process, Object clientId) {
-        int number = processNames.number(process);
-        if (!clientId.equals(process)) {
-            clientIds.put(number, clientId);
-        }
-        return begin(number);
-    }
-
-    /** Begins a transaction of the process with the given number. */
-    int begin(int process) {
         int transaction = processes.size();
-        processes.add(process);
+        processes.add(processNames.number(process));
         if (transaction == outcomes.length) {
             outcomes = Arrays.copyOf(outcomes, 2 * transaction);
         }
@@ -87,6 +73,14 @@ public final class TransactionRecorder {
         from.add(0);
         to.add(0);
         return transaction;
+    }
+
+    /** Like {@link #invoke(Object)}, for a process that reports show under its client's id. */
+    int invoke(long process, Object clientId) {
+        if (!clientId.equals(process)) {
+            clientIds.put(processNames.number(process), clientId);
+        }
+        return invoke(process);
     }
 
     /** Adds a write or append to the transaction that completes next. */
@@ -110,7 +104,7 @@ public final class TransactionRecorder {
         List<?> list = value == null ? List.of() : (List<?>) value;
         values.add(elements.size());
         elements.add(list.size());
-        for (Object element : list) {
+        for (Object element : list.toArray()) {
             elements.add(valueNames.number(element));
         }
     }
@@ -129,18 +123,6 @@ public final class TransactionRecorder {
     /** Ends a transaction that will never complete. Its steps are those added since the previous completion. */
     public void abandon(int transaction) {
         end(transaction, Outcome.UNKNOWN, TransactionHistory.NEVER);
-    }
-
-    /** Adds a step in the encoding of {@link TransactionHistory}. */
-    void step(int key, int value) {
-        keys.add(key);
-        values.add(value);
-    }
-
-    /** Starts a list of the given length and returns its handle. The caller adds its elements to {@link #elements}. */
-    int list(int length) {
-        elements.add(length);
-        return elements.size() - 1;
     }
 
     /** Declares that only the order within each process is known, and not real time. */
