@@ -32,7 +32,8 @@ record JoinedKeys(KeyValue each) implements Model<PersistentMap> {
 
     @Override
     public List<Partition> partitions(History history) {
-        return List.of(new Partition(null, this, each.options().observed(history.operations())));
+        return List.of(
+                new Partition(null, this, each.options().observed(history).operations()));
     }
 
     @Override

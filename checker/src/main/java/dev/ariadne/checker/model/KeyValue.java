@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -33,12 +32,9 @@ record KeyValue(Cell initial, ModelOptions options) implements CellModel {
         if (history.operations().stream().anyMatch(KeyRange::isRange)) {
             checkArgument(
                     initial.equals(Cell.NOTHING), "range reads cannot be checked if every key has an initial value");
-            return new KeyJoin(this, options.observed(history.operations())).partitions();
+            return new KeyJoin(this, options.observed(history).operations()).partitions();
         }
-        List<Partition> partitions = new ArrayList<>();
-        history.byKey()
-                .forEach((key, operations) -> partitions.add(new Partition(key, this, options.observed(operations))));
-        return partitions;
+        return CellModel.super.partitions(options.observed(history));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.ariadne.checker.model;
 
+import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
-import java.util.List;
 
 /**
  * Resolves two ambiguities in recorded histories.
@@ -52,11 +52,12 @@ public record ModelOptions(FailedCas failedCas, NilRead nilRead) {
     }
 
     /** Converts each failed compare-and-set into one that returned false, if the option is {@code OBSERVE}. */
-    List<Operation> observed(List<Operation> operations) {
+    History observed(History history) {
         if (failedCas == FailedCas.IGNORE) {
-            return operations;
+            return history;
         }
-        return operations.stream().map(ModelOptions::observed).toList();
+        return new History(
+                history.operations().stream().map(ModelOptions::observed).toList());
     }
 
     private static Operation observed(Operation operation) {

@@ -4,7 +4,6 @@ import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.RecordedValues;
 import dev.ariadne.checker.model.ModelOptions.NilRead;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +25,7 @@ record Register(Cell initial, boolean compareAndSet, ModelOptions options) imple
 
     @Override
     public List<Partition> partitions(History history) {
-        List<Partition> partitions = new ArrayList<>();
-        history.byKey()
-                .forEach((key, operations) -> partitions.add(new Partition(key, this, options.observed(operations))));
-        return partitions;
+        return CellModel.super.partitions(options.observed(history));
     }
 
     @Override
