@@ -2,7 +2,10 @@ package dev.ariadne.checker.history;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the events of a history in order, one per line. */
@@ -13,6 +16,8 @@ final class EventLines implements EventListener {
         void append(
                 StringBuilder line, int index, Operation operation, String type, @Nullable Object value, Moment moment);
     }
+
+    private static final Set<String> REGISTER_FUNCTIONS = Set.of("read", "write", "cas");
 
     private final Format format;
     private final Appendable out;
@@ -28,16 +33,30 @@ final class EventLines implements EventListener {
 
     static String print(History history, Format format) {
         StringBuilder out = new StringBuilder();
-        history.replay(new EventLines(format, out));
+        withMissingKeysAsCas(history).replay(new EventLines(format, out));
         return out.toString();
     }
 
     static void write(History history, Format format, Appendable out) throws IOException {
         try {
-            history.replay(new EventLines(format, out));
+            withMissingKeysAsCas(history).replay(new EventLines(format, out));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /**
+     * Replaces each read of a missing register with {@code cas [nil nil]}, which succeeds only on an empty register.
+     * Knossos' registers would accept a read of nil in any state.
+     */
+    private static History withMissingKeysAsCas(History history) {
+        if (!history.operations().stream().map(Operation::function).allMatch(REGISTER_FUNCTIONS::contains)) {
+            return history;
+        }
+        List<?> nils = Arrays.asList(null, null);
+        return new History(history.operations().stream()
+                .map(each -> each.keyWasMissing() ? each.withCall(each.key(), "cas", nils, nils) : each)
+                .toList());
     }
 
     @Override

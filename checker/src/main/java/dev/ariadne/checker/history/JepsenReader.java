@@ -178,6 +178,9 @@ public final class JepsenReader {
         }
         outcomes.finish();
         History history = new History(operations);
+        if (options.isByTime && !options.keepsSessions) {
+            history = Timeline.retimed(history);
+        }
         List<String> remarks = new ArrayList<>(clock.remarks());
         remarks.addAll(unused.remarks());
         return new Recording(late ? KeyedValues.apart(history) : history, remarks);

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a history in Jepsen's format, with one EDN map per event and line. Events are renumbered without gaps, and
- * operations with a key have values {@code [key value]}.
+ * operations with a key have values {@code [key value]}. A read that has found a register missing becomes
+ * {@code cas [nil nil]}.
  *
  * <p>{@link JepsenReader}, Jepsen, Knossos and Elle can read the result. Before writing a history for Jepsen, Knossos
  * or Elle, call {@link History#withClientsRenumbered} first.

@@ -62,7 +62,7 @@ final class OperationRecords {
         members = new RecordMembers(source);
         outcomes = new RecordOutcomes(source, options);
         unused = new UnusedMembers(source, options);
-        timeline = new Timeline(source, options.keepsSessions);
+        timeline = new Timeline(options.keepsSessions);
     }
 
     /** Returns whether the first object of a file is a record, and not an event. */
@@ -139,10 +139,11 @@ final class OperationRecords {
         }
         boolean hasEnd = end != null && (outcome != Outcome.UNKNOWN || !Timestamps.isNever(end));
         Number completed = hasEnd ? end : outcome == Outcome.FAIL ? call : null;
+        if (completed != null && Timestamps.precedes(completed, call)) {
+            throw error("an operation that returns at " + completed + ", before its call at " + call);
+        }
         timeline.add(
-                new Timeline.Call(position, client(), members.get(Role.KEY), function, input, outcome, output),
-                call,
-                completed);
+                new Timeline.Call(client(), members.get(Role.KEY), function, input, outcome, output), call, completed);
     }
 
     private void noteEmptyValue(boolean isRead, @Nullable Object value) {

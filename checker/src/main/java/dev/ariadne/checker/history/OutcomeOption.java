@@ -106,6 +106,11 @@ record OutcomeOption(
         return found;
     }
 
+    /** Returns the member's name without those of the members that contain it. */
+    String lastName() {
+        return member.substring(member.lastIndexOf('.') + 1);
+    }
+
     /** Returns whether a member of a file is this option's member, or contains it. */
     boolean uses(String name) {
         return member.regionMatches(true, 0, name, 0, name.length())

@@ -31,6 +31,9 @@ final class RawEvent {
     @Nullable
     Object index;
 
+    /** The event's place among those of its process. Only {@link SortedEvents} sets it. */
+    int turn;
+
     /** Whether the variables above stay empty, so that all members are among the others. */
     boolean isRecord;
 

@@ -63,35 +63,52 @@ final class RecordOutcomes {
     @Nullable
     Meaning stated(RawEvent record, RecordMembers members, String function, boolean hasReturn) {
         if (option != null) {
-            return byOption(option, record, members, hasReturn);
+            // As without the option, an empty error does not turn a status of failure into a success.
+            boolean defersToStatus =
+                    members.role(option.lastName()) == Role.ERROR && RecordMembers.isEmpty(members.get(Role.ERROR));
+            Meaning status = defersToStatus
+                    ? Meaning.ofStatus(RawEvent.text(members.get(Role.STATUS)), function.equals("cas"))
+                    : null;
+            if (status != null) {
+                members.remove(Role.STATUS);
+            }
+            Meaning listed = byOption(option, record, members, hasReturn);
+            return listed == Meaning.OK && status != null ? status : listed;
         }
-        Object status = members.get(Role.STATUS);
         Object error = members.get(Role.ERROR);
         records++;
-        if (RecordMembers.isEmpty(status)) {
+        Meaning meaning = byStatus(members, function, hasReturn, record.position);
+        if (RecordMembers.isEmpty(error)) {
             if (members.has(Role.ERROR)) {
-                note(members.path(Role.ERROR), error, RecordMembers.isEmpty(error) ? Meaning.OK : Meaning.UNKNOWN);
+                note(members.path(Role.ERROR), error, Meaning.OK);
             }
-            if (!RecordMembers.isEmpty(error)) {
-                if (errorOfRead == null && hasReturn && Meaning.isRead(function)) {
-                    String name = members.path(Role.ERROR);
-                    String cause = "the read has " + describe(name, error)
-                            + ", and no other read shows how the program reports a missing key";
-                    errorOfRead = new Unclear(record.position, cause, List.of(name), false);
-                }
-                return Meaning.UNKNOWN;
-            }
-            boolean hasStatus = members.has(Role.STATUS);
-            return hasStatus && hasReturn ? known(members.path(Role.STATUS), status, null, record.position) : null;
+            return meaning;
         }
-        statusName = members.path(Role.STATUS);
-        Meaning meaning = Meaning.ofStatus(RawEvent.text(status), function.equals("cas"));
-        if (meaning == Meaning.OK && !RecordMembers.isEmpty(error)) {
-            String cause = describe(statusName, status) + " contradicts " + describe(members.path(Role.ERROR), error)
-                    + "; remove the member that is wrong, or name the right one with --outcome";
+        String name = members.path(Role.ERROR);
+        if (meaning == Meaning.OK) {
+            String cause = describe(members.path(Role.STATUS), members.get(Role.STATUS)) + " contradicts "
+                    + describe(name, error) + "; remove the member that is wrong, or name the right one with --outcome";
             throw source.error(record.position, cause);
         }
-        return known(statusName, status, meaning, record.position);
+        meaning = meaning == null ? Meaning.UNKNOWN : meaning;
+        note(name, error, meaning);
+        if (errorOfRead == null && hasReturn && Meaning.isRead(function)) {
+            String cause = "the read has " + describe(name, error)
+                    + ", and no other read shows how the program reports a missing key";
+            errorOfRead = new Unclear(record.position, cause, List.of(name), false);
+        }
+        return meaning;
+    }
+
+    /** Returns the meaning of a record's status, or null if the record has none. */
+    private @Nullable Meaning byStatus(RecordMembers members, String function, boolean hasReturn, long position) {
+        Object status = members.get(Role.STATUS);
+        if (RecordMembers.isEmpty(status)) {
+            boolean isNeeded = members.has(Role.STATUS) && hasReturn && RecordMembers.isEmpty(members.get(Role.ERROR));
+            return isNeeded ? known(members.path(Role.STATUS), status, null, position) : null;
+        }
+        statusName = members.path(Role.STATUS);
+        return known(statusName, status, Meaning.ofStatus(RawEvent.text(status), function.equals("cas")), position);
     }
 
     private @Nullable Meaning byOption(
@@ -167,11 +184,12 @@ final class RecordOutcomes {
         }
     }
 
-    /** Rejects a file without statuses in which a read has returned an error, because that error may hide lost data. */
+    /** Rejects a file in which a read has returned an error, because that error may hide lost data. */
     void rejectErrorOfRead() {
-        if (errorOfRead != null && statusName == null) {
-            if (firstBare >= 0) {
-                note(errorOfRead.members.get(0), null, Meaning.OK);
+        if (errorOfRead != null) {
+            String name = errorOfRead.members.get(0);
+            if (seen.getOrDefault(name, new Seen()).records < records) {
+                note(name, null, Meaning.OK);
             }
             throw error(errorOfRead);
         }

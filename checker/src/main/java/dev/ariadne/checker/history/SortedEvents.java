@@ -1,21 +1,17 @@
 package dev.ariadne.checker.history;
 
 import dev.ariadne.checker.edn.EdnException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts events by time. Equal timestamps must not imply an order between processes. Events with the same time are
- * therefore arranged so that operations of different processes overlap as much as possible, while each process still
- * alternates between invocations and completions.
+ * Sorts events by time. At equal times, each process alternates between invocations and completions, and the order of
+ * different processes is arbitrary. {@link Timeline#retimed} removes that order.
  */
 final class SortedEvents implements EventSource {
     private final EventSource source;
@@ -42,8 +38,20 @@ final class SortedEvents implements EventSource {
         List<?> times = events.stream().map(each -> each.time).toList();
         double scale = Timestamps.commonScale(times.stream().anyMatch(Double.class::isInstance), times);
         events.forEach(each -> each.time = Timestamps.of(each.time, scale));
-        events.sort(Comparator.comparingLong(SortedEvents::time));
-        return new SortedEvents(source, new Ties().resolve(events));
+        Comparator<RawEvent> byTime = Comparator.comparingLong(SortedEvents::time);
+        events.sort(byTime.thenComparing(each -> !isInvocation(each)));
+        Map<@Nullable Object, Progress> processes = new HashMap<>();
+        for (RawEvent each : events) {
+            each.turn = processes
+                    .computeIfAbsent(Clients.client(each.process), any -> new Progress())
+                    .turn(each);
+        }
+        events.sort(byTime.thenComparingInt(each -> each.turn));
+        return new SortedEvents(source, events);
+    }
+
+    private static boolean isInvocation(RawEvent event) {
+        return "invoke".equals(RawEvent.name(event.type));
     }
 
     private static long time(RawEvent event) {
@@ -71,68 +79,18 @@ final class SortedEvents implements EventSource {
         return source.field(name);
     }
 
-    /** Orders events that have the same time. */
-    private static final class Ties {
-        /** The events of one process that have the timestamp that is being sorted. */
-        private static final class Turn {
-            final Deque<RawEvent> invocations = new ArrayDeque<>();
-            final Deque<RawEvent> completions = new ArrayDeque<>();
-            boolean open;
+    /** Counts the events of one process. */
+    private static final class Progress {
+        private int invocations;
+        private int completions;
 
-            @Nullable
-            RawEvent next(boolean completes) {
-                boolean completionIsNext = open ? !completions.isEmpty() : invocations.isEmpty();
-                if (completes != completionIsNext) {
-                    return null;
-                }
-                RawEvent next = (completes ? completions : invocations).poll();
-                open = next == null ? open : !completes;
-                return next;
+        /** Returns 2n for the nth invocation, and 2n + 1 for its completion or for a later informational event. */
+        int turn(RawEvent event) {
+            if (isInvocation(event)) {
+                return 2 * ++invocations;
             }
-        }
-
-        private final Map<Object, Turn> turns = new LinkedHashMap<>();
-        private final List<RawEvent> ordered = new ArrayList<>();
-
-        List<RawEvent> resolve(List<RawEvent> events) {
-            int from = 0;
-            for (int to = 1; to <= events.size(); to++) {
-                if (to == events.size() || time(events.get(to)) != time(events.get(from))) {
-                    group(events.subList(from, to));
-                    from = to;
-                }
-            }
-            return ordered;
-        }
-
-        private void group(List<RawEvent> events) {
-            Map<Object, Turn> active = new LinkedHashMap<>();
-            for (RawEvent event : events) {
-                Object client = Clients.client(event.process);
-                if (client == null) {
-                    ordered.add(event);
-                } else {
-                    Turn turn = turns.computeIfAbsent(client, unused -> new Turn());
-                    active.put(client, turn);
-                    boolean invokes = Objects.equals(RawEvent.name(event.type), "invoke");
-                    (invokes ? turn.invocations : turn.completions).add(event);
-                }
-            }
-            List<Turn> rest = new ArrayList<>(active.values());
-            while (!rest.isEmpty()) {
-                take(rest, false);
-                take(rest, true);
-                rest.removeIf(turn -> turn.invocations.isEmpty() && turn.completions.isEmpty());
-            }
-        }
-
-        private void take(List<Turn> rest, boolean completes) {
-            for (Turn turn : rest) {
-                RawEvent next = turn.next(completes);
-                if (next != null) {
-                    ordered.add(next);
-                }
-            }
+            completions = Math.min(completions + 1, invocations);
+            return 2 * completions + 1;
         }
     }
 }

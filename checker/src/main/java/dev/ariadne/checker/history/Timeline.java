@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * <p>As in porcupine, operations overlap if one returns at the time at which the other is called. The exception is a
  * client's own operations, which follow each other. If two clients used that exception at the same time, the event
  * numbers would also order one client's operation before the other's. The second client therefore gets another lane,
- * unless the order within sessions matters more than real time.
+ * unless the order within sessions matters more than real time. Records without a client never use the exception.
  */
-final class Timeline {
+@Internal
+public final class Timeline {
     /** The client of records that name none. They may come from any number of clients. */
-    static final String UNNAMED = "client";
+    static final Object UNNAMED = new Object();
 
     /** An operation, and its place in the history once that is known. */
     static final class Call {
-        private final long position;
         private final Object client;
         private final @Nullable Object key;
         private final String function;
@@ -42,14 +43,12 @@ final class Timeline {
         private boolean hasEnd;
 
         Call(
-                long position,
                 Object client,
                 @Nullable Object key,
                 String function,
                 @Nullable Object input,
                 Outcome outcome,
                 @Nullable Object output) {
-            this.position = position;
             this.client = client;
             this.key = key;
             this.function = function;
@@ -90,7 +89,6 @@ final class Timeline {
         }
     }
 
-    private final EventSource source;
     private final boolean keepsSessions;
     private final List<Call> calls = new ArrayList<>();
     private final Clients clients = new Clients();
@@ -106,12 +104,23 @@ final class Timeline {
 
     private long continuedAt;
 
-    Timeline(EventSource source, boolean keepsSessions) {
-        this.source = source;
+    Timeline(boolean keepsSessions) {
         this.keepsSessions = keepsSessions;
     }
 
-    /** Adds an operation. {@code end} is null if it has not returned. */
+    /** Numbers the events of a history with timestamps again, so that equal times do not order different clients. */
+    public static History retimed(History history) {
+        Timeline timeline = new Timeline(false);
+        for (Operation each : history.operations()) {
+            Call call = new Call(
+                    each.clientId(), each.key(), each.function(), each.input(), each.outcome(), each.response());
+            Moment completed = each.completed();
+            timeline.add(call, each.invoked().nanos(), completed == null ? null : completed.nanos());
+        }
+        return timeline.history();
+    }
+
+    /** Adds an operation. {@code end} is null if it has not returned, and must not precede {@code begin}. */
     void add(Call call, Number begin, @Nullable Number end) {
         call.beginIsFraction = begin instanceof Double;
         call.begin = bits(begin);
@@ -146,11 +155,6 @@ final class Timeline {
         List<Runnable> continuations = new ArrayList<>();
         for (int i = 0; i < calls.size(); i++) {
             Call call = calls.get(i);
-            if (call.end < call.begin) {
-                throw source.error(
-                        call.position,
-                        "an operation that returns at " + call.end + ", before its call at " + call.begin);
-            }
             while (!running.isEmpty() && running.element().call.end < call.begin) {
                 complete(running.remove());
             }
@@ -180,10 +184,12 @@ final class Timeline {
         }
         if (free == null) {
             own.count++;
-            String client = call.client instanceof String text ? text : EdnWriter.excerpt(call.client);
-            Object name = own.count == 1 ? call.client : client + "/" + own.count;
+            Object first = call.client == UNNAMED ? "client" : call.client;
+            String client = first instanceof String text ? text : EdnWriter.excerpt(first);
             // The list distinguishes a further lane from a client that has the same name.
-            free = new Lane(clients.number(own.count == 1 ? name : List.of(call.client, own.count)), name);
+            free = own.count == 1
+                    ? new Lane(clients.number(call.client), first)
+                    : new Lane(clients.number(List.of(call.client, own.count)), client + "/" + own.count);
             own.usable.add(free);
         }
         free.last = call;
@@ -198,8 +204,7 @@ final class Timeline {
             return true;
         }
         boolean isTaken = continued != null && continued != lane && continuedAt == call.begin;
-        boolean mayOrderOthers = isTaken || call.client.equals(UNNAMED);
-        if (lane.last.end > call.begin || (mayOrderOthers && !keepsSessions)) {
+        if (lane.last.end > call.begin || call.client == UNNAMED || (isTaken && !keepsSessions)) {
             return false;
         }
         continued = lane;

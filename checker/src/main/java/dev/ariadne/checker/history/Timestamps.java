@@ -43,6 +43,13 @@ final class Timestamps {
         return time.longValue() == Long.MAX_VALUE;
     }
 
+    /** Compares two results of {@link #number}. A double cannot represent every count of nanoseconds. */
+    static boolean precedes(Number one, Number other) {
+        return (one instanceof Long && other instanceof Long)
+                ? one.longValue() < other.longValue()
+                : one.doubleValue() < other.doubleValue();
+    }
+
     /** Like {@link #of(Object)}, and multiplies a number by the {@link #commonScale} of its file. */
     static @Nullable Long of(@Nullable Object time, double scale) {
         boolean isScaled = time instanceof Double || (time instanceof Long && scale != 1);

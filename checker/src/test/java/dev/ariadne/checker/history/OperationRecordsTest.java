@@ -187,6 +187,13 @@ class OperationRecordsTest {
                 .hasMessageEndingWith("no return time; add \"return\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1", "2.5, 2", "1700000000000000001, 1700000000000000000"})
+    void return_must_not_precede_its_call(String call, String end) {
+        assertThatThrownBy(() -> read("{:op :put :call %s :return %s}".formatted(call, end), ReadOptions.DEFAULT))
+                .hasMessage("in:1:1: an operation that returns at %s, before its call at %s", end, call);
+    }
+
     @Test
     void options_apply_to_events_too() throws IOException {
         String events = """
@@ -203,21 +210,28 @@ class OperationRecordsTest {
     }
 
     /** A coarse clock gives many equal times. They must never order the operations of different clients. */
-    @Test
-    void events_have_the_order_of_their_times() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void events_have_the_order_of_their_times(boolean isFileOfEvents) throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             List<int[]> records = new ArrayList<>();
             StringBuilder file = new StringBuilder();
+            int[] returned = new int[3];
             for (int i = 0; i < 12; i++) {
-                int call = random.nextInt(8);
-                int[] record = {random.nextInt(3), call, call + random.nextInt(3)};
-                records.add(record);
-                file.append(
-                        "{:op :put :value %s :client %s :call %s :return %s}".formatted(i, record[0], call, record[2]));
+                int client = random.nextInt(3);
+                // The events of one process cannot overlap, whereas the records of one client can.
+                int call = isFileOfEvents ? returned[client] + random.nextInt(2) : random.nextInt(8);
+                returned[client] = call + random.nextInt(3);
+                records.add(new int[] {client, call, returned[client]});
+                String format = isFileOfEvents
+                        ? "{:process %2$s :type :ok :time %4$s} {:f :put :value %s :process %s :type :invoke :time %s}"
+                        : "{:op :put :value %s :client %s :call %s :return %s}";
+                file.append(format.formatted(i, client, call, returned[client]));
             }
-            List<Operation> operations =
-                    read(file.toString(), ReadOptions.DEFAULT).history().operations();
+            List<Operation> operations = read(file.toString(), ReadOptions.DEFAULT.byTime(true))
+                    .history()
+                    .operations();
             assertThat(operations).hasSameSizeAs(records);
             for (Operation one : operations) {
                 for (Operation other : operations) {

@@ -60,7 +60,10 @@ public final class TransactionHistory {
     private final Numbering keyNames;
     private final ValueNumbering valueNames;
 
+    private final @Nullable TransactionHistory inRealTime;
+
     TransactionHistory(TransactionRecorder recorder) {
+        inRealTime = recorder.inRealTime;
         kind = recorder.kind;
         timed = recorder.timed;
         processes = recorder.processes.toArray();
@@ -99,6 +102,15 @@ public final class TransactionHistory {
     /** Returns whether events are in real-time order. If not, only the order within each process is known. */
     public boolean timed() {
         return timed;
+    }
+
+    /**
+     * Returns the history to check for a level with real time. It differs from this one if equal timestamps allow no
+     * single order of events that keeps all sessions without ordering different clients.
+     */
+    @Internal
+    public TransactionHistory inRealTime() {
+        return inRealTime == null ? this : inRealTime;
     }
 
     /** Returns messages for the user about how the history was read. */

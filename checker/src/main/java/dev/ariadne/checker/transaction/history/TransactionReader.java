@@ -9,6 +9,7 @@ import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.ReadOptions;
 import dev.ariadne.checker.history.Recording;
+import dev.ariadne.checker.history.Timeline;
 import dev.ariadne.checker.history.TransactionSteps;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +48,7 @@ public final class TransactionReader {
     /**
      * Reads the transactions in a file, in any format of {@link JepsenReader}. Only {@code :process}, {@code :type} and
      * {@code :value} are required. Register histories may also be in DBCop's text or JSON, or in Plume's format, with a
-     * line {@code w(key,value,session,transaction)} for each step.
+     * line {@code w(key,value,session,transaction)} for each step. The result is valid for every level.
      */
     public static TransactionHistory read(Path file, ObjectKind kind) throws IOException {
         return read(file, kind, false);
@@ -55,18 +56,31 @@ public final class TransactionReader {
 
     /** Like {@link #read(Path, ObjectKind)}, and sorts the events by time if {@code byTime} is true. */
     public static TransactionHistory read(Path file, ObjectKind kind, boolean byTime) throws IOException {
-        return read(file, kind, ReadOptions.DEFAULT.byTime(byTime).keepingSessions());
+        return read(file, kind, ReadOptions.DEFAULT.byTime(byTime).keepingSessions(), true);
     }
 
     /** Like {@link #read(Path, ObjectKind)}, with options. A level without real time needs {@link ReadOptions#keepingSessions}. */
     public static TransactionHistory read(Path file, ObjectKind kind, ReadOptions options) throws IOException {
+        return read(file, kind, options, false);
+    }
+
+    private static TransactionHistory read(Path file, ObjectKind kind, ReadOptions options, boolean isForAnyLevel)
+            throws IOException {
         TransactionHistory sessions =
                 kind == ObjectKind.RW_REGISTER && Files.isRegularFile(file) ? sessions(file) : null;
         if (sessions != null) {
             return sessions;
         }
         TransactionReader reader = new TransactionReader(kind);
-        return reader.finish(JepsenReader.stream(file, options, reader.new Events()));
+        Recording recording = JepsenReader.stream(file, options, reader.new Events());
+        if (isForAnyLevel) {
+            // The recording has operations only if they were ordered by their timestamps.
+            History retimed = Timeline.retimed(recording.history());
+            if (!retimed.equals(recording.history())) {
+                reader.recorder.inRealTime = of(new Recording(retimed, recording.remarks()), kind);
+            }
+        }
+        return reader.finish(recording);
     }
 
     /** Reads a file that has sessions but no times. Returns null if the file has a different format. */

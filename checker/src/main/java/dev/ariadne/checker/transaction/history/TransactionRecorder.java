@@ -56,6 +56,9 @@ public final class TransactionRecorder {
     boolean timed = true;
     List<String> remarks = List.of();
 
+    @Nullable
+    TransactionHistory inRealTime;
+
     public TransactionRecorder(ObjectKind kind) {
         this.kind = kind;
     }

@@ -39,7 +39,7 @@ public final class IsolationChecker {
 
     /** Decides whether a history satisfies {@code level}, and finds the strongest models that it satisfies. The decision is unknown if no committed transaction has a read. */
     public static IsolationVerdict check(TransactionHistory history, ConsistencyModel level) {
-        return new IsolationChecker(history).check(level);
+        return new IsolationChecker(time(level) == Time.REALTIME ? history.inRealTime() : history).check(level);
     }
 
     private IsolationVerdict check(ConsistencyModel level) {

@@ -25,6 +25,8 @@ import picocli.CommandLine.Parameters;
             "Converts a recorded history to the format of another checker, and writes it to standard output.",
             "The formats are EDN (for Jepsen, Knossos and Elle), JSON lines, and porcupine's log format for put, append"
                     + " and get operations. Nemesis events are omitted.",
+            "Knossos ignores a read of nil, so a read of a missing register becomes cas [nil nil]. Check the result with"
+                    + " the model cas-register.",
             ""
         },
         exitCodeListHeading = "Exit codes:%n",

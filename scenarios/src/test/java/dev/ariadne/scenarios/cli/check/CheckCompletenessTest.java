@@ -9,11 +9,18 @@ import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
+import dev.ariadne.checker.transaction.history.ObjectKind;
+import dev.ariadne.checker.transaction.history.TransactionReader;
+import dev.ariadne.checker.transaction.isolation.IsolationChecker;
+import dev.ariadne.checker.transaction.model.ConsistencyModel;
+import dev.ariadne.checker.transaction.model.Decision;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the command checks every part of a history, or rejects the file. */
 class CheckCompletenessTest extends CheckFixture {
@@ -89,6 +96,24 @@ class CheckCompletenessTest extends CheckFixture {
         assertThat(check(lost + empty, "--model register")).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({":status :fail, fail=E2", ":status 500, fail= unknown=E2", "'', fail= unknown=E2"})
+    void status_does_not_hide_the_error_of_a_read(String status, String suggestion) throws IOException {
+        String lost = """
+                {:op :write :input 1 :call 1 :return 2 :status :ok}
+                {:op :write :input 2 :call 3 :return 4 :status :fail}
+                {:op :read :output 1 :call 5 :return 6 :status :ok}
+                {:op :read :call 7 :return 8 :error "E2" %s}
+                """.formatted(status);
+        assertThat(check(lost, "--model register")).isEqualTo(2);
+        assertThat(err.toString()).contains("history.edn:4:1: ", "--outcome 'error ok=null " + suggestion + "'");
+        assertThat(check(lost, "--model register --outcome %s", "error ok=null missing=E2"))
+                .isEqualTo(1);
+        assertThat(check(lost, "--model register --outcome %s", "error ok=null " + suggestion))
+                .as("the second write has still failed")
+                .isZero();
+    }
+
     @Test
     void option_can_name_a_missing_key_in_a_failed_event() throws IOException {
         String lost = history("write", "1", "1", "read", "nil", "1")
@@ -106,6 +131,7 @@ class CheckCompletenessTest extends CheckFixture {
                 {:op :read :output 1 :call 5 :return 6}
                 """;
         assertThat(check(history, "--model register")).isZero();
+        assertThat(check(history, "--model register --level sequential")).isZero();
     }
 
     /** Both clients continue at time 2. One client's read misses the append of the given writer. */
@@ -118,13 +144,26 @@ class CheckCompletenessTest extends CheckFixture {
     })
     void equal_times_order_only_the_transactions_of_one_client(int writer, int reader, String level, int exitCode)
             throws IOException {
-        String history = """
+        String records = """
                 {:client 0 :op :txn :input [[:append 0 1]] :call 1 :return 2}
                 {:client 1 :op :txn :input [[:append 1 1]] :call 1 :return 2}
                 {:client 0 :op :txn :output [[:r %s []]] :call 2 :return 3}
                 {:client 1 :op :txn :output [[:r %s []]] :call 2 :return 3}
                 """.formatted(reader == 0 ? writer : 9, reader == 1 ? writer : 9);
-        assertThat(check(history, "--model list-append --level " + level)).isEqualTo(exitCode);
+        String events = records.replaceAll(
+                "\\{:client (.) :op :txn :\\w+ (.*) :call (.) :return (.)}",
+                "{:process $1 :type :ok :value $2 :time $4} {:process $1 :type :invoke :value $2 :time $3}");
+        Path file = directory.resolve("history.edn");
+        for (boolean byTime : List.of(false, true)) {
+            String options = "--model list-append --level " + level + (byTime ? " --by-time" : "");
+            assertThat(check(byTime ? events : records, options)).as(options).isEqualTo(exitCode);
+            assertThat(IsolationChecker.check(
+                                    TransactionReader.read(file, ObjectKind.LIST_APPEND, byTime),
+                                    ConsistencyModel.named(level))
+                            .decision())
+                    .as("Java, %s", options)
+                    .isEqualTo(Decision.of(exitCode == 0));
+        }
     }
 
     @ParameterizedTest
@@ -185,13 +224,24 @@ class CheckCompletenessTest extends CheckFixture {
     }
 
     @Test
-    void both_readers_of_transactions_name_the_same_unused_members() throws IOException {
-        String history = history("txn", "[[:r 1 nil]]", "[[:r 1 nil]] :node 1 :error :slow :retry nil");
-        check(history, "--model list-append");
-        check(history, "--model list-append --omit ping");
-        assertThat(out.toString().lines())
-                .filteredOn("ignored members: node, error"::equals)
-                .hasSize(2);
+    void unused_members_of_transactions_are_named() throws IOException {
+        check(history("txn", "[[:r 1 nil]]", "[[:r 1 nil]] :node 1 :error :slow :retry nil"), "--model list-append");
+        assertThat(out.toString().lines()).containsOnlyOnce("ignored members: node, error");
+    }
+
+    @Test
+    void indeterminate_transaction_may_have_its_steps_only_in_its_completion() throws IOException {
+        String history = "{:process 1 :type :invoke :value []} {:process 1 :type :info :value [[:append 0 1]]}"
+                + history("txn", "[[:r 0 nil]]", "[[:r 0 [1]]]");
+        assertThat(check(history, "--model list-append")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"events", "x==1"})
+    void key_does_not_make_events_look_like_sessions(String key) throws IOException {
+        String steps = "[[:r \"" + key + "\" nil]]";
+        assertThat(check("[" + history("txn", steps, steps) + "]", "--model rw-register"))
+                .isZero();
     }
 
     @Test

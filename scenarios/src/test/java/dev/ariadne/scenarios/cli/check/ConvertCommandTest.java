@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.scenarios.cli.Console;
 import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -11,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class ConvertCommandTest {
@@ -45,6 +48,17 @@ class ConvertCommandTest {
                 """;
         assertThat(convert(lost, "edn").lines().skip(2))
                 .containsExactly("{:index 2, :process 1, :type :invoke, :f :read, :value nil}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"edn, 1, 0", "edn, 5, 1", "json, 1, 0", "json, 5, 1"})
+    void missing_register_is_checked_even_if_nil_reads_are_ignored(String notation, int time, int exitCode)
+            throws IOException {
+        String records =
+                "{:op :write :input 1 :call 3 :return 4 :status 204} {:op :read :call %s :return %<s :status 404}";
+        Path file = Files.writeString(directory.resolve("converted"), convert(records.formatted(time), notation));
+        assertThat(Console.run(out, err, Console.words("check --model cas-register --nil-read unknown %s", file)))
+                .isEqualTo(exitCode);
     }
 
     @Test
