@@ -2,18 +2,21 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.engine.settings.Deadline;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/** The CPU time that a search may use from now on. */
+/** The CPU time that a search may use. It counts from the first query, so the runs before the search are free. */
 final class CpuBudget {
     private final Examination examination;
-    private final Duration start = Deadline.cpuTime();
+    private @Nullable Duration start;
 
     CpuBudget(Examination examination) {
         this.examination = examination;
     }
 
     Duration spent() {
-        return Deadline.cpuTime().minus(start);
+        Duration now = Deadline.cpuTime();
+        start = start == null ? now : start;
+        return now.minus(start);
     }
 
     /** Returns whether the search must end, and shows its results so far as the progress. */

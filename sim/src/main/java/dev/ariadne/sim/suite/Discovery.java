@@ -64,7 +64,7 @@ final class Discovery {
 
     /** Returns the tests that the selectors name, even if the build has not selected them. */
     static List<SelectedTest> find(List<DiscoverySelector> selectors, Map<String, String> parameters) {
-        EngineDescriptor root = new EngineDescriptor(UniqueId.forEngine(SuiteEngine.ID), SuiteEngine.ID);
+        EngineDescriptor root = new EngineDescriptor(UniqueId.forEngine(TestNode.ENGINE_ID), TestNode.ENGINE_ID);
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors)
                 .configurationParameters(parameters)
@@ -79,7 +79,7 @@ final class Discovery {
     Set<String> run(List<EngineFilter> engineFilters) {
         List<TestEngine> engines = ServiceLoader.load(TestEngine.class).stream()
                 .map(ServiceLoader.Provider::get)
-                .filter(engine -> !engine.getId().equals(SuiteEngine.ID))
+                .filter(engine -> !engine.getId().equals(TestNode.ENGINE_ID))
                 .toList();
         if (engines.isEmpty()) {
             throw new BadSettingException("-Dsim.all finds no tests, because the class path has no test engine."

@@ -29,8 +29,8 @@ public final class DiscoveryListener implements LauncherDiscoveryListener {
         if (Mode.of(new Options(request.getConfigurationParameters()::get)) != Mode.OFF
                 && request.getEngineFilters().stream()
                         .anyMatch(filter -> filter.apply(new SuiteEngine()).excluded())) {
-            throw new BadSettingException("-Dsim.all is set, but the build excludes the test engine '" + SuiteEngine.ID
-                    + "', so no test would be simulated. Add it to the included engines.");
+            throw new BadSettingException("-Dsim.all is set, but the build excludes the test engine '"
+                    + TestNode.ENGINE_ID + "', so no test would be simulated. Add it to the included engines.");
         }
     }
 

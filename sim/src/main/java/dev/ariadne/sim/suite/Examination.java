@@ -11,8 +11,6 @@ import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
-import dev.ariadne.sim.suite.requests.RequestRun;
-import dev.ariadne.sim.suite.requests.Selection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -50,9 +49,6 @@ final class Examination {
     /** All tests in the order of the build, with the conditions of the build. */
     final Setup ofBuild;
 
-    /** The write requests of each process of the first seed. Only {@code -Dsim.all=requests} records them. */
-    final List<RequestRun> surveys = new ArrayList<>();
-
     private final Map<String, Evidence> evidence = new LinkedHashMap<>();
 
     /** The lines for {@code -Dsim.hashes}, by the first class of their runs. */
@@ -69,9 +65,14 @@ final class Examination {
         tests.forEach(test -> evidence.put(test.id(), new Evidence(test)));
     }
 
-    void run() {
+    void runSeeds() {
+        runSeeds(simulation -> {});
+    }
+
+    /** Runs the seeds that all modes share. The listener receives each simulation of the first seed before it runs. */
+    void runSeeds(Consumer<SimulatedTests> onFirstSeed) {
         settings.progress.setPhase("the first seed");
-        runFirstSeed();
+        runFirstSeed(onFirstSeed);
         settings.progress.setPhase("further seeds");
         for (List<SelectedTest> unit : units()) {
             runFurtherSeeds(unit);
@@ -82,9 +83,9 @@ final class Examination {
                 repeatFailures(List.of(each.test));
             }
         }
-        if (settings.isSearch()) {
-            new Hunt(this).run();
-        }
+    }
+
+    void saveHashes() {
         hashes.forEach((name, lines) ->
                 OutputFolder.write(Objects.requireNonNull(settings.options.hashFile(name)), lines.toString()));
     }
@@ -106,18 +107,14 @@ final class Examination {
     }
 
     /** Runs all tests in one process, as the build does. If a test ends the run, the remaining tests continue in a new process. */
-    private void runFirstSeed() {
+    private void runFirstSeed(Consumer<SimulatedTests> onSimulation) {
         List<SelectedTest> remaining = ofBuild.tests;
         while (!remaining.isEmpty()) {
             Setup setup = ofBuild.with(settings.firstProcessOf(remaining));
             String firstGroup = remaining.get(0).group();
             SimulatedTests simulation = new SimulatedTests(setup, null, settings);
-            if (settings.mode == Mode.REQUESTS) {
-                RequestRun survey = new RequestRun(Selection.NONE, any -> false);
-                surveys.add(survey);
-                simulation.recordRequestsTo(survey);
-            }
-            run(simulation, setup, settings.seeds.subList(0, 1), attempts -> {
+            onSimulation.accept(simulation);
+            run(simulation, settings.seeds.subList(0, 1), attempts -> {
                 Attempt last = attempts.get(attempts.size() - 1);
                 // A thread of an earlier class may have caused the obstacle, so this class starts again in its own
                 // process.
@@ -166,7 +163,7 @@ final class Examination {
     }
 
     private void runFurtherSeeds(List<SelectedTest> unit) {
-        if (settings.mode == Mode.HUNT || isLate() || !(settings.hasExplicitSeeds || isConcurrent(unit))) {
+        if (settings.furtherSeeds.isEmpty() || isLate() || !(settings.hasExplicitSeeds || isConcurrent(unit))) {
             return;
         }
         Predicate<List<Attempt>> listener = attempts -> {
@@ -333,17 +330,18 @@ final class Examination {
 
     /** Runs seeds until the listener returns false. The listener receives the results of each run. */
     void run(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
-        run(new SimulatedTests(setup, null, settings), setup, seeds, listener);
+        run(new SimulatedTests(setup, null, settings), seeds, listener);
     }
 
-    private void run(SimulatedTests simulation, Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
+    private void run(SimulatedTests simulation, List<Long> seeds, Predicate<List<Attempt>> listener) {
         simulation.runSeeds(seeds, run -> {
             runs++;
             latestPasses = run instanceof Ended ended
                     ? Simulator.of(ended.sim()).schedule().passes()
                     : 0;
             if (settings.savesHashes) {
-                hashes.computeIfAbsent(ReplayLine.nameOf(setup.tests.get(0).type()), any -> new StringBuilder())
+                hashes.computeIfAbsent(
+                                ReplayLine.nameOf(simulation.setup.tests.get(0).type()), any -> new StringBuilder())
                         .append(run.seed() + " " + run.trace().hashText() + "\n");
             }
             return listener.test(simulation.attemptsOf(run));

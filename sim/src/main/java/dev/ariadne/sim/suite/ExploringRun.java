@@ -28,11 +28,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A run of tests that has explored some of their calls. The results of the tests themselves do not count, because replays disturb their mocks. */
-record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests, RunResult result) {
+record ExploringRun(SimulatedTests simulation, RequestRun requests, RunResult result) {
     /** An anomaly, with the run that replays it. */
     record Sighting(ExploringRun run, CallId call, Anomaly anomaly, String hash) {
         SelectedTest test() {
-            return run.setup.tests.stream()
+            return run.simulation.setup.tests.stream()
                     .filter(test -> test.key().equals(call.test()))
                     .findFirst()
                     .orElseThrow();
@@ -85,7 +85,7 @@ record ExploringRun(Setup setup, SimulatedTests simulation, RequestRun requests,
         RequestRun requests = new RequestRun(selection, isSpent);
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
         simulation.recordRequestsTo(requests);
-        return new ExploringRun(setup, simulation, requests, simulation.runner.run(spec));
+        return new ExploringRun(simulation, requests, simulation.runner.run(spec));
     }
 
     List<Sighting> sightings() {

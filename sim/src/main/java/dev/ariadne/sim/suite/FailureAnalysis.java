@@ -154,7 +154,7 @@ final class FailureAnalysis {
     }
 
     private TestFailure withoutExperiments(Setup setup) {
-        String replay = new SimulatedTests(setup, test, settings).command(SimOption.SEED, first.seed());
+        String replay = new SimulatedTests(setup, test, settings).replayOf(first.seed());
         SimFailure report = new SimFailure(
                 new FailureReport(first.cause()).with("Replay", replay).lines(),
                 first.cause().where());
@@ -307,10 +307,15 @@ final class FailureAnalysis {
             SimFailure report) {
         String replay = Optional.ofNullable(diagnosis.replay())
                 .map(ReplayLine::text)
-                .orElseGet(() -> simulation.command(SimOption.SEED, failed.seed()));
+                .orElseGet(() -> simulation.replayOf(failed.seed()));
         String page = diagnosis.shown() == null
                 ? ""
-                : simulation.folder.folder().resolve(diagnosis.stem() + ".html").toString();
+                : simulation
+                        .runner
+                        .folder
+                        .folder()
+                        .resolve(diagnosis.stem() + ".html")
+                        .toString();
         return TestFailure.ofFlakyTest(kind, reason, failed, new Reproduction(replay, "", "", page), report);
     }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
  * Spends a CPU budget on a {@link Sweep} of each test, and adds the findings to their outcomes. Many tests reach the same lines of the main code, so the tests
  * take turns in several rounds. A small budget then reaches each line before it repeats one.
  */
-final class FaultSweep {
+final class FaultSweep implements ModeLoop {
     /** The rounds differ in how often they try a fault at steps that share their calling lines in the main code. */
     private enum Round {
         ONCE_IN_THE_SUITE,
@@ -63,26 +63,34 @@ final class FaultSweep {
 
     private final Examination examination;
     private final SuiteSettings settings;
-    private final List<Target> targets;
+
     private final CpuBudget budget;
     private final Set<Goal> selectedLines = new HashSet<>();
     private final Set<String> reportedGroups = new HashSet<>();
     private final List<String> tried = new ArrayList<>();
 
-    /** @param tests the tests that pass without faults. Shards divide them. */
-    FaultSweep(Examination examination, List<SelectedTest> tests) {
+    FaultSweep(Examination examination) {
         this.examination = examination;
         settings = examination.settings;
         budget = new CpuBudget(examination);
-        targets = tests.stream()
-                .skip(settings.shard.before(tests.size()))
-                .limit(settings.shard.share(tests.size()))
-                .map(Target::new)
-                .toList();
     }
 
-    /** Returns the name of each fault that has had an effect. */
-    List<String> run() {
+    @Override
+    public void collectEvidence() {
+        examination.runSeeds();
+    }
+
+    @Override
+    public Coverage search(List<SelectedTest> passed) {
+        examination.all().stream()
+                .filter(each -> !each.outcome.failures.isEmpty() && !passed.contains(each.test))
+                .forEach(each ->
+                        each.outcome.notChecked.add("No fault was injected, because the test fails without one."));
+        List<Target> targets = passed.stream()
+                .skip(settings.shard.before(passed.size()))
+                .limit(settings.shard.share(passed.size()))
+                .map(Target::new)
+                .toList();
         for (Round round : Round.values()) {
             for (Target target : targets) {
                 boolean hasWork = target.state == State.NOT_REACHED || !target.selected.containsAll(target.known);
@@ -94,7 +102,7 @@ final class FaultSweep {
         for (Target target : targets) {
             gapOf(target).ifPresent(examination.of(target.test).outcome.notChecked::add);
         }
-        return tried;
+        return new Coverage(tried, List.of());
     }
 
     private static Optional<String> gapOf(Target target) {

@@ -8,13 +8,14 @@ import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Mixer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
  * Spends a CPU budget on the tests that have not failed yet. {@code reproduce} also gives each failed test all variations. Each round tries other orders, zones, locales and dates, and gives all concurrent
  * classes the same number of new schedules. Every run has a new seed, and therefore new random numbers.
  */
-final class Hunt {
+final class Hunt implements ModeLoop {
     private static final int FIRST_SEEDS = 8;
     private static final int SEEDS_MAX = 512;
 
@@ -62,7 +63,7 @@ final class Hunt {
     private long nextVariation;
 
     /** The tests whose readings of the clock have not been searched yet. */
-    private final Iterator<SelectedTest> withoutMidnights;
+    private final Queue<SelectedTest> withoutMidnights = new ArrayDeque<>();
 
     /** The tests that have failed in variations, and in no other runs. */
     private final Set<SelectedTest> failedInVariation = new HashSet<>();
@@ -76,10 +77,12 @@ final class Hunt {
         firstSeed = settings.seeds.get(0) + (settings.shard.index() - 1) * SEEDS_PER_SHARD;
         nextSeeds.put(settings.intensity, firstSeed + (settings.mode == Mode.HUNT ? 1 : settings.seeds.size()));
         nextVariation = firstSeed + 1;
-        withoutMidnights = examination.runnable().iterator();
     }
 
-    void run() {
+    @Override
+    public void collectEvidence() {
+        examination.runSeeds();
+        withoutMidnights.addAll(examination.runnable());
         for (int seeds = FIRST_SEEDS; !isOver(seeds); round++, seeds = Math.min(2 * seeds, SEEDS_MAX)) {
             // Each half of the search may take only a part of the budget in one round, so that a large suite gets both.
             boolean hasOneTest = examination.ofBuild.tests.size() == 1;
@@ -134,8 +137,8 @@ final class Hunt {
     }
 
     private void placeMidnights(BooleanSupplier isOver) {
-        while (withoutMidnights.hasNext() && !isOver.getAsBoolean()) {
-            SelectedTest test = withoutMidnights.next();
+        while (!withoutMidnights.isEmpty() && !isOver.getAsBoolean()) {
+            SelectedTest test = withoutMidnights.remove();
             long seed = nextVariation++;
             if (isOpen(examination.of(test))) {
                 for (Setup setup : ClockReadings.midnightsOf(examination.ofBuild.with(List.of(test)), seed, settings)) {
@@ -238,7 +241,7 @@ final class Hunt {
     private boolean isOver(int seeds) {
         return isSpent()
                 || examination.all().stream().noneMatch(this::isOpen)
-                || (seeds > SEQUENTIAL_SEEDS_MAX && !hasConcurrentTests() && !withoutMidnights.hasNext());
+                || (seeds > SEQUENTIAL_SEEDS_MAX && !hasConcurrentTests() && withoutMidnights.isEmpty());
     }
 
     private boolean isSpent() {

@@ -20,10 +20,10 @@ enum Mode {
     /** Tries stronger searches in turn, until each test has failed or the CPU budget is spent. */
     REPRODUCE,
 
-    /** Runs each test as {@link #FAST} does, and then spends a CPU budget on a {@link FaultSweep}. */
+    /** Runs each test as {@link #FAST} does, and then spends a CPU budget on a sweep of faults. */
     FAULTS,
 
-    /** Runs each test as {@link #FAST} does, and then spends a CPU budget on a {@link RequestSearch}. */
+    /** Runs each test as {@link #FAST} does, and then spends a CPU budget on the write requests. */
     REQUESTS;
 
     static Mode of(Options options) {

@@ -31,7 +31,7 @@ final class RedVerdicts {
     }
 
     String replayOf(Attempt attempt, Setup setup) {
-        return new SimulatedTests(setup, attempt.test(), settings).command(SimOption.SEED, attempt.seed());
+        return new SimulatedTests(setup, attempt.test(), settings).replayOf(attempt.seed());
     }
 
     void withoutVerdict(Evidence evidence, String reason) {

@@ -78,7 +78,7 @@ final class RequestFindings {
                 .computeIfAbsent(
                         own,
                         key -> ExploringRun.perform(
-                                original.setup().with(List.of(sighting.test())),
+                                original.simulation().setup.with(List.of(sighting.test())),
                                 own,
                                 RunSpec.ofSeed(original.result().seed()),
                                 any -> settings.deadline.hasPassed(),

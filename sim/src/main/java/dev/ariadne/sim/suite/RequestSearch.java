@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * in one process, so that they share the start of the application. The first round races one call of each endpoint with its own copy, and
  * the second round races the same calls with other requests. The later rounds perform all experiments with the remaining calls.
  */
-final class RequestSearch {
+final class RequestSearch implements ModeLoop {
     /** Each round has this many times the calls of the previous one. A lower value spreads the budget more evenly, but starts more processes. */
     private static final int GROWTH = 3;
 
@@ -42,18 +42,32 @@ final class RequestSearch {
     private final Examination examination;
     private final SuiteSettings settings;
     private final CpuBudget budget;
+    private final List<RequestRun> surveys = new ArrayList<>();
     private final Set<String> endpoints = new TreeSet<>();
     private final Map<CallId, Call> calls = new LinkedHashMap<>();
     private final List<Conclusion> conclusions = new ArrayList<>();
     private final Set<String> racedWithPartners = new HashSet<>();
     private final List<Sighting> sightings = new ArrayList<>();
 
-    /** @param passed the keys of the tests that have passed on a machine */
-    RequestSearch(Examination examination, Set<String> passed) {
+    RequestSearch(Examination examination) {
         this.examination = examination;
         settings = examination.settings;
         budget = new CpuBudget(examination);
-        for (RequestRun survey : examination.surveys) {
+    }
+
+    /** Each process of the first seed records its write requests. */
+    @Override
+    public void collectEvidence() {
+        examination.runSeeds(simulation -> {
+            RequestRun survey = new RequestRun(Selection.NONE, any -> false);
+            surveys.add(survey);
+            simulation.recordRequestsTo(survey);
+        });
+    }
+
+    /** @param passed the keys of the tests that have passed on a machine */
+    private void listCalls(Set<String> passed) {
+        for (RequestRun survey : surveys) {
             endpoints.addAll(survey.endpoints());
             for (Call call : survey.calls()) {
                 calls.put(
@@ -65,8 +79,9 @@ final class RequestSearch {
         }
     }
 
-    /** Adds the findings to the outcomes of their tests, and returns the coverage. */
-    List<Endpoint> run() {
+    @Override
+    public Coverage search(List<SelectedTest> passed) {
+        listCalls(passed.stream().map(SelectedTest::key).collect(Collectors.toSet()));
         List<String> ofShard = endpointsOfShard();
         CallQueue queue = new CallQueue(calls.values().stream()
                 .filter(call -> ofShard.contains(call.id().endpoint()))
@@ -87,9 +102,10 @@ final class RequestSearch {
         }
         settings.progress.setPhase("explaining the findings");
         new RequestFindings(sightings, settings).addTo(examination);
-        return endpoints.stream()
+        List<Endpoint> covered = endpoints.stream()
                 .map(endpoint -> coverageOf(endpoint, ofShard.contains(endpoint)))
                 .toList();
+        return new Coverage(List.of(), covered);
     }
 
     /** Divides the endpoints that can be replayed. A shard never gets none of them, because its build would then fail. */

@@ -13,7 +13,7 @@ final class Setup {
     final Conditions conditions;
     final Intensity intensity;
 
-    /** Whether the runs belong to a {@link VariedSearch}. */
+    /** Whether the runs have all variations. */
     final boolean isVaried;
 
     Setup(List<SelectedTest> tests, Conditions conditions, Intensity intensity) {

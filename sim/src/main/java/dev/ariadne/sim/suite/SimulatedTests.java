@@ -69,11 +69,10 @@ final class SimulatedTests implements SeededTest {
     private static final Budget UNLIMITED = new Budget(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
 
     final SeedRunner runner;
-    final OutputFolder folder;
-    private final Setup setup;
+    final Setup setup;
     private final @Nullable SelectedTest target;
     private final SuiteSettings settings;
-    private final ReplayLine replay;
+
     private final @Nullable Consumer<TestMachine> faults;
     private final ClassLoader classes = Thread.currentThread().getContextClassLoader();
 
@@ -89,7 +88,7 @@ final class SimulatedTests implements SeededTest {
         this(setup, target, settings, null);
     }
 
-    /** @param faults prepares the machine of each run for the faults of a {@link FaultSweep}; null if the runs have none */
+    /** @param faults prepares the machine of each run for the faults of a fault sweep; null if the runs have none */
     SimulatedTests(
             Setup setup,
             @Nullable SelectedTest target,
@@ -100,8 +99,8 @@ final class SimulatedTests implements SeededTest {
         this.target = target;
         this.settings = settings;
         SelectedTest named = target == null ? setup.tests.get(0) : target;
-        folder = new OutputFolder(named.name());
-        replay = new ReplayLine(options -> replayLine(named, options), Map.of());
+        OutputFolder folder = new OutputFolder(named.name());
+        ReplayLine replay = new ReplayLine(options -> replayLine(named, options), Map.of());
         runner = new SeedRunner(this, UNLIMITED, settings.hang, folder, replay).withoutProgress();
     }
 
@@ -117,7 +116,7 @@ final class SimulatedTests implements SeededTest {
             line = line.with(SimOption.ALL, "requests");
         }
         if (setup.tests.size() > 1) {
-            line = line.with(SimOption.ORDER, TestOrder.write(setup.tests, folder));
+            line = line.with(SimOption.ORDER, TestOrder.write(setup.tests, runner.folder));
         }
         Map<String, String> all = new LinkedHashMap<>(line.options());
         all.putAll(options);
@@ -129,9 +128,9 @@ final class SimulatedTests implements SeededTest {
         requestRun = run;
     }
 
-    /** Returns the command that runs the target in this simulation with one more option. */
-    String command(SimOption option, long value) {
-        return replay.with(option, Long.toString(value)).text();
+    /** Returns the command that replays the target with a seed. */
+    String replayOf(long seed) {
+        return runner.replay.with(SimOption.SEED, Long.toString(seed)).text();
     }
 
     @Override

@@ -21,14 +21,13 @@ import org.junit.platform.engine.support.descriptor.EngineDescriptor;
  * -Dsim.all} is set. {@link TakenTestFilter} keeps the other engines from running the same tests.
  */
 public final class SuiteEngine implements TestEngine {
-    static final String ID = "ariadne";
 
     /** Called by the service loader. */
     public SuiteEngine() {}
 
     @Override
     public String getId() {
-        return ID;
+        return TestNode.ENGINE_ID;
     }
 
     @Override

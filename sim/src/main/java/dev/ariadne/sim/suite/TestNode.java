@@ -12,17 +12,15 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** A test or container that {@link SuiteEngine} has taken over from another engine. */
 final class TestNode extends CopiedNode {
+    static final String ENGINE_ID = "ariadne";
+
     final String originalId;
 
     /** The test, or the tests that a class template has hidden. It is empty if this node only groups tests or was registered during a run. */
     private List<SelectedTest> tests;
 
     TestNode(TestIdentifier original, @Nullable SelectedTest test) {
-        super(
-                append(
-                        UniqueId.forEngine(SuiteEngine.ID),
-                        original.getUniqueIdObject().getSegments()),
-                original);
+        super(append(UniqueId.forEngine(ENGINE_ID), original.getUniqueIdObject().getSegments()), original);
         originalId = original.getUniqueId();
         tests = test == null ? List.of() : List.of(test);
     }
@@ -48,7 +46,7 @@ final class TestNode extends CopiedNode {
     /** Returns the ID that a test has in its own engine. An ID of another engine is returned unchanged. */
     static UniqueId originalId(UniqueId id) {
         List<UniqueId.Segment> segments = id.getSegments();
-        return segments.size() > 1 && segments.get(0).getValue().equals(SuiteEngine.ID)
+        return segments.size() > 1 && segments.get(0).getValue().equals(ENGINE_ID)
                 ? append(UniqueId.forEngine(segments.get(1).getValue()), segments.subList(2, segments.size()))
                 : id;
     }

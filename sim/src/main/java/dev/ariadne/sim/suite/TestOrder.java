@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.engine.DiscoverySelector;
@@ -58,7 +59,7 @@ final class TestOrder {
     }
 
     /** @throws BadSettingException if the value names a test that does not exist */
-    static List<SelectedTest> read(String value, Map<String, String> parameters) {
+    static List<SelectedTest> read(String value, Function<List<DiscoverySelector>, List<SelectedTest>> discovery) {
         boolean isInline = value.contains("#");
         List<String> names = isInline
                 ? Splitter.on(',').trimResults().splitToList(value)
@@ -70,7 +71,7 @@ final class TestOrder {
                             ? DiscoverySelectors.selectClass(name.replaceFirst("#.*", ""))
                             : DiscoverySelectors.selectUniqueId(name))
                     .toList();
-            for (SelectedTest test : Discovery.find(selectors, parameters)) {
+            for (SelectedTest test : discovery.apply(selectors)) {
                 found.put(test.key(), test);
                 found.put(test.id(), test);
             }

@@ -34,19 +34,17 @@ final class Verdicts {
     private final Set<SelectedTest> polluters = new HashSet<>();
     private final RedVerdicts red;
 
-    private Verdicts(Examination examination) {
+    Verdicts(Examination examination) {
         this.examination = examination;
         settings = examination.settings;
         red = new RedVerdicts(settings);
     }
 
     /** Performs further runs, on machines and on plain JVMs. */
-    static void reach(Examination examination) {
-        Verdicts all = new Verdicts(examination);
-        examination.settings.progress.setPhase("explaining the failures");
-        examination.all().forEach(all::judgeSimulation);
-
-        all.consultPlainJvm();
+    void reach() {
+        settings.progress.setPhase("explaining the failures");
+        examination.all().forEach(this::judgeSimulation);
+        consultPlainJvm();
     }
 
     private void judgeSimulation(Evidence evidence) {
