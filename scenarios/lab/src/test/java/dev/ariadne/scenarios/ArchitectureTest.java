@@ -134,6 +134,9 @@ class ArchitectureTest {
                     "sim.suite.summary",
                     "sim.suite.advice",
                     "sim.suite.requests",
+                    "sim.suite.run",
+                    "sim.suite.verdict",
+                    "sim.suite.mode",
                     "sim.suite"),
             List.of(
                     "sim.linux.host",

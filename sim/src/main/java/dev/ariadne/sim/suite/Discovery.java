@@ -7,6 +7,7 @@ import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.junit.launch.VintagePlaces;
+import dev.ariadne.sim.suite.run.SuiteSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

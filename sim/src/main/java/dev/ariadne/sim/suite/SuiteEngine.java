@@ -4,6 +4,8 @@ import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.junit.JunitVersion;
+import dev.ariadne.sim.suite.run.Mode;
+import dev.ariadne.sim.suite.run.SuiteSettings;
 import java.util.List;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.EngineDiscoveryRequest;

@@ -4,6 +4,8 @@ import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Execution.Dynamic;
+import dev.ariadne.sim.suite.run.TestFailure;
+import dev.ariadne.sim.suite.run.TestOutcome;
 import dev.ariadne.sim.suite.summary.SuiteFinding;
 import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.util.HashMap;

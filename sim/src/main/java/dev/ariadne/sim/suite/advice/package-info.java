@@ -1,5 +1,5 @@
 /**
- * Observes an existing test under one injected fault, and decides whether the run suggests a bug in the main code. The package {@code suite}
+ * Observes an existing test under one injected fault, and decides whether the run suggests a bug in the main code. The package {@code mode}
  * performs the runs.
  */
 @Internal
