@@ -37,10 +37,10 @@ record Runs(Class<?> owner, String method) {
         SortedMap<Long, Sim> runs = Collections.synchronizedSortedMap(new TreeMap<>());
         long[] seeds = LongStream.rangeClosed(1, count).toArray();
         Simulation recorded = sim -> {
-            runs.put(sim.seed(), sim);
+            runs.putIfAbsent(sim.seed(), sim); // the batch repeats its first seed
             simulation().run(sim);
         };
-        Batch.runEach(recorded, seeds, Budget.USUAL, 2, Duration.ofMinutes(5), (ended, failed) -> {});
+        Batch.run(recorded, seeds, Budget.USUAL, 2, Duration.ofMinutes(5));
         return runs;
     }
 
