@@ -11,7 +11,6 @@ import dev.ariadne.sim.suite.advice.ProjectCode;
 import dev.ariadne.sim.suite.mode.FaultedTest.Result;
 import dev.ariadne.sim.suite.run.Attempt;
 import dev.ariadne.sim.suite.run.Examination;
-import dev.ariadne.sim.suite.run.SuiteSettings;
 import dev.ariadne.sim.suite.run.TestFailure;
 import dev.ariadne.sim.suite.summary.FindingKind;
 import dev.ariadne.sim.suite.summary.SuiteFinding;
@@ -27,7 +26,7 @@ import java.util.Set;
  * Spends a CPU budget on a {@link Sweep} of each test, and adds the findings to their outcomes. Many tests reach the same lines of the main code, so the tests
  * take turns in several rounds. A small budget then reaches each line before it repeats one.
  */
-final class FaultSweep implements ModeLoop {
+final class FaultSweep extends BudgetedLoop {
     /** The rounds differ in how often they try a fault at steps that share their calling lines in the main code. */
     private enum Round {
         ONCE_IN_THE_SUITE,
@@ -65,18 +64,12 @@ final class FaultSweep implements ModeLoop {
         }
     }
 
-    private final Examination examination;
-    private final SuiteSettings settings;
-
-    private final CpuBudget budget;
     private final Set<Goal> selectedLines = new HashSet<>();
     private final Set<String> reportedGroups = new HashSet<>();
     private final List<String> tried = new ArrayList<>();
 
     FaultSweep(Examination examination) {
-        this.examination = examination;
-        settings = examination.settings;
-        budget = new CpuBudget(examination);
+        super(examination);
     }
 
     @Override
@@ -207,7 +200,7 @@ final class FaultSweep implements ModeLoop {
 
     private boolean isSpent() {
 
-        return budget.isSpent(
+        return isSpent(
                 Quantities.count(tried.size(), "fault") + ", " + Quantities.count(reportedGroups.size(), "finding"));
     }
 }

@@ -11,7 +11,6 @@ import dev.ariadne.sim.suite.run.Evidence;
 import dev.ariadne.sim.suite.run.Examination;
 import dev.ariadne.sim.suite.run.Mode;
 import dev.ariadne.sim.suite.run.Setup;
-import dev.ariadne.sim.suite.run.SuiteSettings;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Mixer;
 import java.time.Duration;
@@ -32,7 +31,7 @@ import java.util.function.Consumer;
  * Spends a CPU budget on the tests that have not failed yet. {@code reproduce} also gives each failed test all variations. Each round tries other orders, zones, locales and dates, and gives all concurrent
  * classes the same number of new schedules. Every run has a new seed, and therefore new random numbers.
  */
-final class Hunt implements ModeLoop {
+final class Hunt extends BudgetedLoop {
     private static final int FIRST_SEEDS = 8;
     private static final int SEEDS_MAX = 512;
 
@@ -56,9 +55,6 @@ final class Hunt implements ModeLoop {
             Duration.ofSeconds(20),
             Duration.ofMillis(50));
 
-    private final Examination examination;
-    private final SuiteSettings settings;
-    private final CpuBudget budget;
     private final long firstSeed;
 
     /** The next seed for each intensity. All classes use the same seeds. */
@@ -78,9 +74,7 @@ final class Hunt implements ModeLoop {
     private int round;
 
     Hunt(Examination examination) {
-        this.examination = examination;
-        settings = examination.settings;
-        budget = new CpuBudget(examination);
+        super(examination);
         firstSeed = settings.seeds.get(0) + (settings.shard.index() - 1) * SEEDS_PER_SHARD;
         nextSeeds.put(settings.intensity, firstSeed + (settings.mode == Mode.HUNT ? 1 : settings.seeds.size()));
         nextVariation = firstSeed + 1;
@@ -100,7 +94,7 @@ final class Hunt implements ModeLoop {
             }
             searchSchedules(settings.mode == Mode.HUNT ? Intensity.HUNT : Intensity.REPRODUCE, seeds);
             boolean isLate =
-                    seeds >= LAST_RESORT_SEEDS || budget.spent().multipliedBy(3).compareTo(settings.cpuBudget) >= 0;
+                    seeds >= LAST_RESORT_SEEDS || spent().multipliedBy(3).compareTo(settings.cpuBudget) >= 0;
             if (settings.mode == Mode.REPRODUCE && isLate) {
                 searchSchedules(Intensity.LAST_RESORT, seeds);
             }
@@ -109,8 +103,8 @@ final class Hunt implements ModeLoop {
 
     /** Returns a condition that holds once the given fraction of the budget is spent from now on, if there are schedules to search too. */
     private BooleanSupplier limit(int divisor) {
-        Duration end = budget.spent().plus(settings.cpuBudget.dividedBy(hasConcurrentTests() ? divisor : 1));
-        return () -> isSpent() || budget.spent().compareTo(end) >= 0;
+        Duration end = spent().plus(settings.cpuBudget.dividedBy(hasConcurrentTests() ? divisor : 1));
+        return () -> isSpent() || spent().compareTo(end) >= 0;
     }
 
     private void vary(int orders, BooleanSupplier isOver) {
@@ -252,7 +246,7 @@ final class Hunt implements ModeLoop {
     }
 
     private boolean isSpent() {
-        return budget.isSpent(Quantities.count(examination.runs(), "run") + ", "
+        return isSpent(Quantities.count(examination.runs(), "run") + ", "
                 + examination.all().stream().filter(each -> each.failed != null).count() + " of "
                 + Quantities.count(examination.all().size(), "test") + " failed");
     }

@@ -13,7 +13,6 @@ import dev.ariadne.sim.suite.requests.Selection.Scope;
 import dev.ariadne.sim.suite.run.Attempt;
 import dev.ariadne.sim.suite.run.Examination;
 import dev.ariadne.sim.suite.run.Setup;
-import dev.ariadne.sim.suite.run.SuiteSettings;
 import dev.ariadne.sim.suite.summary.Endpoint;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * in one process, so that they share the start of the application. The first round races one call of each endpoint with its own copy, and
  * the second round races the same calls with other requests. The later rounds perform all experiments with the remaining calls.
  */
-final class RequestSearch implements ModeLoop {
+final class RequestSearch extends BudgetedLoop {
     /** Each round has this many times the calls of the previous one. A lower value spreads the budget more evenly, but starts more processes. */
     private static final int GROWTH = 3;
 
@@ -43,9 +42,6 @@ final class RequestSearch implements ModeLoop {
         EARLIER_TESTS_OF_THE_CLASS
     }
 
-    private final Examination examination;
-    private final SuiteSettings settings;
-    private final CpuBudget budget;
     private final List<RequestRun> surveys = new ArrayList<>();
     private final Set<String> endpoints = new TreeSet<>();
     private final Map<CallId, Call> calls = new LinkedHashMap<>();
@@ -54,9 +50,7 @@ final class RequestSearch implements ModeLoop {
     private final List<Sighting> sightings = new ArrayList<>();
 
     RequestSearch(Examination examination) {
-        this.examination = examination;
-        settings = examination.settings;
-        budget = new CpuBudget(examination);
+        super(examination);
     }
 
     /** Each process of the first seed records its write requests. */
@@ -191,7 +185,7 @@ final class RequestSearch implements ModeLoop {
         List<Conclusion> checked = Stream.concat(conclusions.stream(), ofCurrentRun.stream())
                 .filter(Conclusion::isChecked)
                 .toList();
-        return budget.isSpent(checked.stream()
+        return isSpent(checked.stream()
                         .map(each -> each.call().endpoint())
                         .distinct()
                         .count() + " of "

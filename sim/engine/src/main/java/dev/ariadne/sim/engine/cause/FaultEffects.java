@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Observes the user's code around the last faults of a run. It needs no other run, so it shows only the order of events and never a cause. */
-final class FaultEffects {
+public final class FaultEffects {
     private static final int FAULTS_MAX = 4;
 
     /** A fault often fails both a request and a background task. */
@@ -82,7 +82,7 @@ final class FaultEffects {
         }
     }
 
-    private static boolean namesItsLine(Fault fault) {
+    public static boolean namesItsLine(Fault fault) {
         return fault instanceof Fault.AtSite aimed
                 && FaultVariants.waitsForStep(aimed)
                 && !Step.Name.parse(aimed.site()).lines().isEmpty();

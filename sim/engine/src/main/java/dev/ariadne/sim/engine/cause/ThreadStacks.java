@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the stack of the thread that threw or is stuck, and the threads that it waits for. */
-final class ThreadStacks {
+public final class ThreadStacks {
     private static final int FRAMES_MAX = 12;
     private static final int THREADS_MAX = 4;
     private static final int CAUSES_MAX = 10;
@@ -67,7 +67,7 @@ final class ThreadStacks {
     }
 
     /** Returns an exception and its causes, which can form a cycle. */
-    static List<Throwable> chainOf(Throwable thrown) {
+    public static List<Throwable> chainOf(Throwable thrown) {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
                 .toList();

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.report;
 
+import dev.ariadne.sim.engine.cause.ThreadStacks;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
@@ -8,15 +9,11 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.story.PerfettoTrace;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Writes the final page of a run, with the commands and sources that only the project can supply, and the run's trace for Perfetto. */
 public final class PageFiles {
     public static final String PERFETTO_SUFFIX = ".perfetto.json";
-
-    /** Bounds the search through an exception's causes, which can form a cycle. */
-    private static final int CAUSES_MAX = 10;
 
     private PageFiles() {}
 
@@ -54,8 +51,7 @@ public final class PageFiles {
         SeedFailure failure = result.failure();
         return failure == null
                 ? List.of()
-                : Stream.iterate(failure.where(), Objects::nonNull, Throwable::getCause)
-                        .limit(CAUSES_MAX)
+                : ThreadStacks.chainOf(failure.where()).stream()
                         .flatMap(thrown -> Stream.of(thrown.getStackTrace()))
                         .toList();
     }

@@ -127,7 +127,7 @@ final class HoldNarrowing {
         line = index;
         List<TimedFault> others = new ArrayList<>(failed.plan().faults());
         others.remove(line);
-        HoldProbe probe = newProbe();
+        HoldProbe probe = RaceReversal.probeOf(hold());
         Ended without = run(failed.plan().withFaults(others), probe);
         if (without == null) {
             return false; // a run that hung may still be filling its probe
@@ -185,7 +185,7 @@ final class HoldNarrowing {
     /** Ends the hold directly after a conflicting access. Returns whether there is such an access with which the run still fails. */
     private boolean shorten() {
         Hold hold = hold();
-        HoldProbe probe = newProbe();
+        HoldProbe probe = RaceReversal.probeOf(hold());
         if (run(failed.plan(), probe) == null) {
             return false;
         }
@@ -227,11 +227,6 @@ final class HoldNarrowing {
             }
         }
         return low;
-    }
-
-    private HoldProbe newProbe() {
-        Hold hold = hold();
-        return new HoldProbe(hold.node(), hold.site(), hold.nth());
     }
 
     private @Nullable Ended run(Plan plan, HoldProbe probe) {

@@ -116,7 +116,7 @@ public final class RaceReversal implements Races.Reversal {
         return shorter.nanos() > otherNanos + FIRST_LEAD_NANOS && passes(line, List.of(shorter), probeOf(hold));
     }
 
-    private static HoldProbe probeOf(Hold hold) {
+    static HoldProbe probeOf(Hold hold) {
         return new HoldProbe(hold.node(), hold.site(), hold.nth());
     }
 

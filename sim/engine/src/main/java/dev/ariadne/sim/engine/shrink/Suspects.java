@@ -4,15 +4,14 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.engine.cause.DisputedValues;
+import dev.ariadne.sim.engine.cause.FaultEffects;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.workload.checks.Symptoms.Symptom;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,13 +93,7 @@ public final class Suspects {
                 .map(symptom -> begun(symptom::includes))
                 .sorted(Comparator.comparingInt(List::size))
                 .flatMap(faults -> Lists.reverse(faults).stream())
-                .sorted(Comparator.comparing(line -> !namesLine(line.fault())));
-    }
-
-    private static boolean namesLine(Fault fault) {
-        return fault instanceof Fault.AtSite aimed
-                && Step.Name.matches(aimed.site())
-                && !Step.Name.parse(aimed.site()).lines().isEmpty();
+                .sorted(Comparator.comparing(line -> !FaultEffects.namesItsLine(line.fault())));
     }
 
     private List<TimedFault> begun(LongPredicate isInRange) {

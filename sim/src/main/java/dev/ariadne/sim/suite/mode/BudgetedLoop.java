@@ -2,16 +2,19 @@ package dev.ariadne.sim.suite.mode;
 
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.suite.run.Examination;
+import dev.ariadne.sim.suite.run.SuiteSettings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The CPU time that a search may use. It counts from the first query, so the runs before the search are free. */
-final class CpuBudget {
-    private final Examination examination;
+/** A loop whose search spends a CPU budget. The time counts from the first query, so the runs before the search are free. */
+abstract class BudgetedLoop implements ModeLoop {
+    final Examination examination;
+    final SuiteSettings settings;
     private @Nullable Duration start;
 
-    CpuBudget(Examination examination) {
+    BudgetedLoop(Examination examination) {
         this.examination = examination;
+        settings = examination.settings;
     }
 
     Duration spent() {
@@ -22,10 +25,9 @@ final class CpuBudget {
 
     /** Returns whether the search must end, and shows its results so far as the progress. */
     boolean isSpent(String results) {
-        Duration limit = examination.settings.cpuBudget;
+        Duration limit = settings.cpuBudget;
         Duration spent = spent();
-        examination.settings.progress.setPhase(
-                spent.toSeconds() + " of " + limit.toSeconds() + " CPU-seconds, " + results);
+        settings.progress.setPhase(spent.toSeconds() + " of " + limit.toSeconds() + " CPU-seconds, " + results);
         return spent.compareTo(limit) >= 0 || examination.isLate();
     }
 }
