@@ -131,7 +131,6 @@ final class Discovery {
         TestSource source = original.getSource().orElse(null);
         Class<?> type = source instanceof ClassSource ofClass ? ofClass.getJavaClass() : outerClass;
         if (isSimulatedAlready(original.getUniqueIdObject(), source)) {
-
             return;
         }
         List<TestIdentifier> children = templates.childrenOf(original, plan);

@@ -23,7 +23,6 @@ import org.junit.platform.engine.support.descriptor.EngineDescriptor;
  * -Dsim.all} is set. {@link TakenTestFilter} keeps the other engines from running the same tests.
  */
 public final class SuiteEngine implements TestEngine {
-
     /** Called by the service loader. */
     public SuiteEngine() {}
 

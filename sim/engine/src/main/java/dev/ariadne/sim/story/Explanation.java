@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 
 /** Writes the parts of a failure report that list the run's faults and operations, and the events that led to its violation. */
 public final class Explanation {
-
     /** The maximum number of events in the text. The HTML page shows more. */
     private static final int EVENTS_MAX = 20;
 

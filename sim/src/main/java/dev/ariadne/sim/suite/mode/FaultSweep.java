@@ -199,7 +199,6 @@ final class FaultSweep extends BudgetedLoop {
     }
 
     private boolean isSpent() {
-
         return isSpent(
                 Quantities.count(tried.size(), "fault") + ", " + Quantities.count(reportedGroups.size(), "finding"));
     }

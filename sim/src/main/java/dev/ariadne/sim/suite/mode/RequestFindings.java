@@ -20,7 +20,6 @@ import java.util.Map;
 
 /** Turns the anomalies of a {@link RequestSearch} into one finding for each bug. */
 final class RequestFindings {
-
     /** Each run that isolates a finding starts the application again, so together they may add only this part of the search's CPU budget. */
     private static final int ISOLATION_ONE_IN = 4;
 

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * the message of a test's exception never decide a verdict.
  */
 public final class Verdicts {
-
     private final Examination examination;
     private final SuiteSettings settings;
 

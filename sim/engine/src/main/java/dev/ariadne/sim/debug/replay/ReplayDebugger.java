@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the debugging options to one replay of a test, and checks that they have not changed the run. */
 public final class ReplayDebugger {
-
     private final Runner runner;
     private final ReplayPrints prints;
     private final @Nullable ReplayWrites writes;

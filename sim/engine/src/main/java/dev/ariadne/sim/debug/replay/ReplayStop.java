@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * the failure, the replay only finds the place, and a repetition stops there.
  */
 final class ReplayStop {
-
     private final Runner runner;
     private final String where;
     private final @Nullable Integer activityNumber;

@@ -190,7 +190,6 @@ final class BatchSearch {
 
     /** Returns false if the run is inconclusive, and therefore does not count. */
     private boolean addFirstRaces(RunSpec spec, RunResult run) {
-
         if (run.isInconclusive()) {
             return false;
         } else if (run instanceof Ended ended

@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the seeds of a test or scenario as the {@link Options} request, saves the results, and explains the failures. */
 public final class SeedBatch {
-
     private static final String COVERAGE_PAGE = "coverage.html";
 
     final Runner runner;
@@ -209,7 +208,6 @@ public final class SeedBatch {
 
     private void save(BatchResults results) {
         if (resultFolder != null) {
-
             Statistics totals = results.statistics();
             String hash = ShardResult.combine(results.hashes);
             new ShardResult(id(), shard, totals.runs(), hash, results.seconds, descriptions, totals.lines())

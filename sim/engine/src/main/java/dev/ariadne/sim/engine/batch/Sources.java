@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Selects the sources of a batch's runs from the test's settings and the options. */
 final class Sources {
-
     /** Supplies the runs of all sources, as the runner performs them. */
     final RunModifier runs;
 

@@ -13,7 +13,6 @@ final class Datagrams {
     private Datagrams() {}
 
     static void find(FactFinder finder) {
-
         ListMultimap<Key, Activity> sent = LinkedListMultimap.create();
         ListMultimap<Key, Activity> received = LinkedListMultimap.create();
         for (Activity each : finder.run.activities()) {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains what a paused process did after it resumed, because it may have acted on an expired lease or other outdated state. */
 final class Pauses {
-
     /** Bounds the work for a long run. The latest pauses are examined. */
     private static final int EXAMINED_MAX = 50;
 

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 
 /** A traced run and its failure, with the queries that all analyses of {@link Patterns} share. */
 final class RunQueries {
-
     final Disruptions disruptions;
     final DisputedValues disputed;
     final Places places;

@@ -345,7 +345,6 @@ public final class Diagnoser {
 
     /** Returns the run with only the thread switches that it needs, if the failure is a race. Otherwise returns the given run. */
     private Examined withFewerSwitches(Examined ofFaults, String stem, Variants variants) {
-
         Shrunk race = runner.plans().allowExperiments()
                         && (mayLoadClasses || !hasFaults(ofFaults.shrunk()))
                         && ofFaults.traced().result() instanceof Ended failed

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param plan null if the seed alone replays the run
  */
 public record RunId(long seed, @Nullable Plan plan) {
-
     public static RunId of(RunResult run) {
         return new RunId(run.seed(), run.given());
     }

@@ -47,7 +47,6 @@ import java.util.stream.Stream;
  * If runs are costly, {@link VerificationSize} shortens these parts. Each part has its most promising runs first.
  */
 final class FixVerification {
-
     private static final int REPEATING_RUNS = 40;
 
     /** The new seeds begin here, so that they differ from those of the usual search. */

@@ -26,7 +26,6 @@ import java.util.Optional;
 
 /** Renders the text report of a failure: the failure, the evidence, the cause, and the commands and files. Build tools print it twice, so it must be short. */
 public final class FailureReport {
-
     private static final int NOTES_SHOWN = 5;
     private static final int WIDTH = 200;
     private static final int UNWRAPPED_MAX = 300;
@@ -124,7 +123,6 @@ public final class FailureReport {
 
     /** Adds the run's settings and notes. */
     public FailureReport details(Sim sim) {
-
         TracedRun.settings(sim).ifPresent(text -> with("Setup", text));
         sim.warnings().stream()
                 .limit(NOTES_SHOWN)

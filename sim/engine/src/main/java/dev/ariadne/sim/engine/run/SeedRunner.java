@@ -52,7 +52,6 @@ public final class SeedRunner extends Runner {
 
     @Override
     protected Ended play(RunSpec spec, Trace trace) {
-
         Simulation watched =
                 longSeeds.watching(sim -> runTest(sim, spec), purpose().isEmpty() ? purposeOf(spec) : purpose());
         EarlyReference early = earlyReference;

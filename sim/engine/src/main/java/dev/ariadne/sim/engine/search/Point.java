@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  *     as the deletion and the rename of {@code Files.move}.
  */
 record Point(FaultSpace space, long code, String id, List<DiskCall> calls, boolean hasEffect) {
-
     static Point of(StepVisits visits, FaultSpace space) {
         Step step = visits.step();
         return new Point(

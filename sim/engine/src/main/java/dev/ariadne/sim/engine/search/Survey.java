@@ -19,7 +19,6 @@ public record Survey(
         long end,
         Inventory inventory,
         Costs costs) {
-
     /** Returns the survey of a run that an assumption has skipped. Its checks have not run, so its faults do not count as tried. */
     public Survey skipped() {
         return new Survey(/* hasPassed= */ false, schedule, new FaultHistory(), diskCalls, end, inventory, costs);

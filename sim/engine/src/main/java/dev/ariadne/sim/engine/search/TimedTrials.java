@@ -16,7 +16,6 @@ import java.util.Set;
 
 /** Lists the trials of a window that begin at a time instead of a step. */
 final class TimedTrials {
-
     private final Phase phase;
     private final FaultSpace space;
     private final long seed;

@@ -29,7 +29,6 @@ public final class ScheduleShrinker {
      * @param isFlaky whether other seeds pass although the run has no faults
      */
     public static Optional<Shrunk> shrink(Variants variants, Ended failed, boolean isExplained, boolean isFlaky) {
-
         Sim sim = failed.sim();
         if (failed.failure() == null || !mayBeRace(sim, isExplained)) {
             return Optional.empty();

@@ -21,7 +21,6 @@ import java.util.TreeMap;
  * A source recognizes a result by the run that it has proposed, so the scheduler never sees those additions.
  */
 public final class RunModifier implements RunSource {
-
     /**
      * @param varied how many runs have variations
      * @param detectsRaces whether some runs get the race detector
