@@ -245,7 +245,7 @@ final class ScenarioBatches {
                     "The scenario %s passed %,d further seeds with %,d faults.",
                     scenario,
                     totals.runs(),
-                    totals.effectiveFaultCount());
+                    effectiveFaultCount(totals));
             write(
                     "single-" + scenario + ".txt",
                     List.of(line + conditions.summary().map(" "::concat).orElse("")));
@@ -269,8 +269,14 @@ final class ScenarioBatches {
                 sum.apply(Statistics::runs),
                 sum.apply(totals -> isStepped(name)
                         ? new ScenarioStatistics(totals).get(Count.FAULTS)
-                        : totals.effectiveFaultCount()),
+                        : effectiveFaultCount(totals)),
                 sum.apply(totals -> new ScenarioStatistics(totals).get(Count.OPERATIONS_DONE)),
                 sum.apply(totals -> new ScenarioStatistics(totals).get(Count.SIMULATED_MILLIS) / 1_000));
+    }
+
+    private static long effectiveFaultCount(Statistics totals) {
+        return totals.totals(Statistics.EFFECT, Statistics.FELT).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 }

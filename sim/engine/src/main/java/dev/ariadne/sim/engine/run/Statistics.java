@@ -120,11 +120,6 @@ public final class Statistics {
                 .toList();
     }
 
-    /** Returns the number of faults that had an effect. */
-    public long effectiveFaultCount() {
-        return totals(EFFECT, FELT).values().stream().mapToLong(Long::longValue).sum();
-    }
-
     /** Returns one number of each total with the given prefix, by the rest of its name. */
     public SortedMap<String, Long> totals(String prefix, int index) {
         SortedMap<String, Long> some = new TreeMap<>();
