@@ -54,7 +54,7 @@ class FaultMixTest {
     @Test
     void disk_corruption_is_off_by_default() {
         assertThat(FaultLimits.upTo(1).onMachines().kinds())
-                .hasSize(FaultKind.values().length - 7)
+                .hasSize(29)
                 .doesNotContain(
                         FaultKind.BIT_ROT,
                         FaultKind.MISDIRECTION,

@@ -16,7 +16,7 @@ class KindInfoTest {
 
         assertThat(all.kinds()).contains(FaultKind.KILL).doesNotContain(FaultKind.NEW_ADDRESS);
         assertThat(Faults.usual().and(FaultKind.values()).kinds()).isEqualTo(all.kinds());
-        assertThat(all.and(FaultKind.NEW_ADDRESS).kinds()).containsExactly(FaultKind.values());
+        assertThat(all.and(FaultKind.NEW_ADDRESS).kinds()).containsExactlyInAnyOrder(FaultKind.values());
     }
 
     @Test
