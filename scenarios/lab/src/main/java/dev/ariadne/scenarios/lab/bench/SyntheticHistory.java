@@ -3,15 +3,12 @@ package dev.ariadne.scenarios.lab.bench;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.Recorder;
-import java.util.Arrays;
-import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Generates a history of atomic registers. Half of the operations are reads, and each operation takes effect at a
- * separate instant between its invocation and its completion. For a store, the history also has deletes and
- * compare-and-sets. The same arguments give the same history.
+ * separate instant between its invocation and its completion. The same arguments give the same history.
  *
  * @param operations the number of operations
  * @param clients the number of concurrent clients; a crashed client is replaced
@@ -21,38 +18,29 @@ import org.jspecify.annotations.Nullable;
  * @param staleAfter the number of operations after which one read is stale, or {@code NEVER} for no stale read. The
  *     stale read returns a value that was overwritten before the read began. If each value is written once, that makes
  *     the history non-linearizable.
- * @param store whether the clients use the operation mix of the simulator's clients and report indeterminate
- *     operations; such a history has no stale read
  */
-record SyntheticHistory(
-        int operations, int clients, int keys, int values, int crashedWrites, int staleAfter, boolean store) {
+record SyntheticHistory(int operations, int clients, int keys, int values, int crashedWrites, int staleAfter) {
     static final int NEVER = Integer.MAX_VALUE;
 
     /** Returns the settings for one register with unique values and no crashed clients. */
     static SyntheticHistory register(int operations, int clients) {
-        return new SyntheticHistory(operations, clients, 1, 0, 0, NEVER, false);
-    }
-
-    /** Like {@link #register}, for a store. */
-    static SyntheticHistory store(int operations, int clients) {
-        return new SyntheticHistory(operations, clients, 1, 0, 0, NEVER, true);
+        return new SyntheticHistory(operations, clients, 1, 0, 0, NEVER);
     }
 
     SyntheticHistory withValues(int some) {
-        return new SyntheticHistory(operations, clients, keys, some, crashedWrites, staleAfter, store);
+        return new SyntheticHistory(operations, clients, keys, some, crashedWrites, staleAfter);
     }
 
     SyntheticHistory withKeys(int some) {
-        return new SyntheticHistory(operations, clients, some, values, crashedWrites, staleAfter, store);
+        return new SyntheticHistory(operations, clients, some, values, crashedWrites, staleAfter);
     }
 
     SyntheticHistory withCrashedWrites(int some) {
-        return new SyntheticHistory(operations, clients, keys, values, some, staleAfter, store);
+        return new SyntheticHistory(operations, clients, keys, values, some, staleAfter);
     }
 
     SyntheticHistory withStaleRead() {
-        return new SyntheticHistory(
-                operations, clients, keys, values, crashedWrites, operations - operations / 10, store);
+        return new SyntheticHistory(operations, clients, keys, values, crashedWrites, operations - operations / 10);
     }
 
     History play(long seed) {
@@ -73,9 +61,6 @@ record SyntheticHistory(
 
         /** For each key, a value that a completed write has certainly replaced. */
         private final @Nullable Object[] replaced = new Object[keys];
-
-        /** For each key and client, the value that the client last observed. */
-        private final @Nullable Object[] seen = new Object[keys * clients];
 
         private int asked;
         private int doomed;
@@ -102,9 +87,6 @@ record SyntheticHistory(
                 } else {
                     if (call.crashes) {
                         crashed++;
-                        if (store) {
-                            recorder.complete(call.id, Outcome.UNKNOWN, null, 0);
-                        }
                     } else {
                         complete(call, effect);
                     }
@@ -118,33 +100,27 @@ record SyntheticHistory(
 
         private Call invoke(int client) {
             int key = random.nextInt(keys);
-            String function = store ? function(random.nextInt(100)) : random.nextBoolean() ? "get" : "put";
-            boolean reads = function.equals("get");
-            boolean deletes = function.equals("delete");
-            Object fresh = reads || deletes ? null : fresh();
-            Object expected = seen[key * clients + client];
-            Object input = function.equals("cas") ? Arrays.asList(expected, fresh) : fresh;
+            boolean reads = random.nextBoolean();
+            Object fresh = reads ? null : fresh();
             // a crashed client continues under a new process number
             long process = client + (long) clients * crashed;
-            int id = recorder.invoke(process, named() ? "k" + key : null, named() ? function : plain(reads), input, 0);
+            int id = recorder.invoke(process, named() ? "k" + key : null, function(reads), fresh, 0);
             boolean crashes =
                     !reads && doomed < crashedWrites && doomed * (long) operations <= asked * (long) crashedWrites;
             doomed += crashes ? 1 : 0;
             asked++;
-            return new Call(id, function, client, key, expected, fresh, reads ? replaced[key] : written[key], crashes);
+            return new Call(id, key, fresh, reads ? replaced[key] : written[key], crashes);
         }
 
-        /** Chooses the type of an operation, with the same probabilities as the simulator's workload. */
-        private static String function(int percent) {
-            return percent < 40 ? "put" : percent < 75 ? "get" : percent < 95 ? "cas" : "delete";
-        }
-
-        private static String plain(boolean reads) {
+        private String function(boolean reads) {
+            if (named()) {
+                return reads ? "get" : "put";
+            }
             return reads ? "read" : "write";
         }
 
         private boolean named() {
-            return store || keys > 1;
+            return keys > 1;
         }
 
         private Object fresh() {
@@ -153,23 +129,13 @@ record SyntheticHistory(
         }
 
         private Effect apply(Call call) {
-            Object found = value[call.key];
-            boolean applies = !call.function.equals("get") && !(call.crashes && random.nextBoolean());
-            boolean swaps = !call.function.equals("cas") || Objects.equals(found, call.expected);
-            if (applies && swaps) {
+            if (call.written != null && !(call.crashes && random.nextBoolean())) {
                 value[call.key] = call.written;
             }
-            Object answer = switch (call.function) {
-                case "get" -> found;
-                case "delete" -> found != null;
-                case "cas" -> swaps ? (Object) true : Arrays.asList(false, found);
-                default -> null;
-            };
-            return new Effect(answer, applies && swaps ? call.written : found);
+            return new Effect(call.written == null ? value[call.key] : null);
         }
 
         private void complete(Call call, Effect effect) {
-            seen[call.key * clients + call.client] = effect.learned;
             if (call.written != null) {
                 replaced[call.key] = call.earlier;
                 written[call.key] = call.written;
@@ -185,20 +151,16 @@ record SyntheticHistory(
     /**
      * An operation in flight.
      *
-     * @param expected the expected value of a compare-and-set
-     * @param written the value to write; null for a read or a delete
+     * @param written the value to write; null for a read
      * @param earlier a value that was written before this operation began. For a read, it had also been overwritten by then.
      */
     private record Call(
             int id,
-            String function,
-            int client,
             int key,
-            @Nullable Object expected,
             @Nullable Object written,
             @Nullable Object earlier,
             boolean crashes) {}
 
-    /** The result of a call that has taken effect, and the value that the client then knows. */
-    private record Effect(@Nullable Object answer, @Nullable Object learned) {}
+    /** The result of a call that has taken effect. */
+    private record Effect(@Nullable Object answer) {}
 }
