@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.live;
 
-import dev.ariadne.kvstore.cli.NodeCommand;
 import java.awt.image.BufferedImage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +32,7 @@ final class Pictures {
 
     /** Turns on stale reads and cuts off the leader, so that the checker finds a violation. */
     private static void captureDemo(Path folder, Path picture) throws Exception {
-        try (Demo demo = new Demo(new LiveCluster(folder.resolve("nodes"), 3, NodeCommand.class.getName()))) {
+        try (Demo demo = new Demo(new LiveCluster(folder.resolve("nodes"), 3))) {
             demo.start();
             try (DemoServer server = new DemoServer(demo, 0);
                     Browser browser = open(folder, server.url())) {

@@ -4,7 +4,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.kvstore.cli.BaseCommand;
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.live.Demo;
@@ -14,7 +13,6 @@ import dev.ariadne.scenarios.live.LiveCluster;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,7 +91,7 @@ public class DemoCommand extends BaseCommand implements Callable<Integer> {
                 nodes >= 1 && nodes <= NODES_MAX, "--nodes must be between 1 and " + NODES_MAX + ", not " + nodes);
         Path directory = data == null ? Files.createTempDirectory("ariadne-demo-") : data;
         try {
-            LiveCluster cluster = new LiveCluster(directory, nodes, NodeCommand.class.getName());
+            LiveCluster cluster = new LiveCluster(directory, nodes);
             Demo demo = new Demo(cluster);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(demo, directory), "demo-end"));
             return run(cluster, demo);
@@ -142,9 +140,7 @@ public class DemoCommand extends BaseCommand implements Callable<Integer> {
             demo.close();
             if (export != null) {
                 Files.createDirectories(export);
-                try (Writer writer = Files.newBufferedWriter(export.resolve("history.edn"))) {
-                    JepsenWriter.write(demo.history(), writer);
-                }
+                Files.writeString(export.resolve("history.edn"), JepsenWriter.print(demo.history()));
                 Files.writeString(export.resolve("faults.plan"), PlanText.write(demo.plan()));
             }
             if (data == null) {

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.CommandLines;
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.live.Torture;
@@ -93,11 +92,7 @@ final class TortureCommand extends BaseCommand implements Callable<Integer> {
             Torture.Options options =
                     new Torture.Options(nodes, nanos(time), chosen, directory, only, Torture.BACK_NANOS, plant);
             print("torture of " + nodes + " nodes for " + time + ", seed " + chosen, status);
-            try (Torture torture = new Torture(
-                    options,
-                    NodeCommand.class.getName(),
-                    line -> print(line, status),
-                    line -> progress(line, status))) {
+            try (Torture torture = new Torture(options, line -> print(line, status), line -> progress(line, status))) {
                 Runtime.getRuntime().addShutdownHook(new Thread(torture::close, "torture-end"));
                 boolean good = torture.run();
                 print(good ? "nothing found" : "again: " + again(chosen), status);

@@ -8,6 +8,7 @@ import com.google.common.collect.Maps;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.AdjustableClock;
+import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.live.ClusterFile.Place;
@@ -61,13 +62,13 @@ public final class LiveCluster implements Closeable {
     private boolean closed;
 
     /** Creates a stopped cluster of small nodes, with a proxy between them if the computer supports that. */
-    public LiveCluster(Path directory, int nodes, String mainClass) throws IOException {
-        this(directory, nodes, mainClass, SMALL, FaultProxy.isPossible());
+    public LiveCluster(Path directory, int nodes) throws IOException {
+        this(directory, nodes, NodeCommand.class.getName(), SMALL, FaultProxy.isPossible());
     }
 
     /** Creates a stopped cluster without a proxy. */
-    public LiveCluster(Path directory, int nodes, String mainClass, List<String> jvmOptions) throws IOException {
-        this(directory, nodes, mainClass, jvmOptions, false);
+    public LiveCluster(Path directory, int nodes, List<String> jvmOptions) throws IOException {
+        this(directory, nodes, NodeCommand.class.getName(), jvmOptions, false);
     }
 
     /**
@@ -78,7 +79,7 @@ public final class LiveCluster implements Closeable {
      * @param mainClass a main class that accepts the flags of {@code ./ariadne node}
      * @throws IllegalArgumentException if the directory holds a cluster of a different size
      */
-    private LiveCluster(Path directory, int nodes, String mainClass, List<String> jvmOptions, boolean proxied)
+    LiveCluster(Path directory, int nodes, String mainClass, List<String> jvmOptions, boolean proxied)
             throws IOException {
         Files.createDirectories(directory);
         this.directory = directory;

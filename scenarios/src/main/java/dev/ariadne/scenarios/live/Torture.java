@@ -117,17 +117,15 @@ public final class Torture implements Closeable {
     /**
      * Prepares a run without starting it.
      *
-     * @param mainClass a main class that accepts the flags of {@code ./ariadne node}
      * @param out receives one line for each event
      * @param progress receives status lines, each of which replaces the previous one
      */
-    public Torture(Options options, String mainClass, Consumer<String> out, Consumer<String> progress)
-            throws IOException {
+    public Torture(Options options, Consumer<String> out, Consumer<String> progress) throws IOException {
         this.options = options;
         this.out = out;
         this.progress = progress;
         Files.createDirectories(options.out());
-        cluster = new LiveCluster(options.out().resolve("nodes"), options.nodes(), mainClass);
+        cluster = new LiveCluster(options.out().resolve("nodes"), options.nodes());
         nemesis = new LiveNemesis(cluster, log);
         random = new SplittableRandom(options.seed());
         clients = new LiveClients(cluster, history, recovery, SLOTS, REST_MILLIS, options.seed());

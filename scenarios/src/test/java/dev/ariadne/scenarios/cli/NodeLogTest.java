@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.cli;
 
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.live.LiveCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +21,7 @@ class NodeLogTest {
 
     @Test
     void remaining_nodes_log_unreachable_peers_and_the_loss_of_quorum() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(temporary, 3, NodeCommand.class.getName(), LiveCluster.SMALL)) {
+        try (LiveCluster cluster = new LiveCluster(temporary, 3, LiveCluster.SMALL)) {
             cluster.startAll();
             List<Integer> left = new ArrayList<>(cluster.members());
             int first = whoSays(cluster, left, "INFO ariadne - node=%d term=\\d+ became leader");

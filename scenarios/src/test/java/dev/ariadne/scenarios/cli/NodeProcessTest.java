@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.live.LiveCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ class NodeProcessTest {
     @Test
     @Tag("live")
     void process_stops_on_request_and_rejects_a_corrupted_log() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
+        try (LiveCluster cluster = new LiveCluster(temporary, 1)) {
             Process node = cluster.start(1);
             Path log = temporary.resolve("node-1/wal-0000000000000001");
             int port = cluster.servers().values().iterator().next().port();
@@ -51,7 +50,7 @@ class NodeProcessTest {
     @Test
     @Tag("live")
     void process_shuts_down_on_sigterm_and_exits_with_0() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(temporary, 1, NodeCommand.class.getName())) {
+        try (LiveCluster cluster = new LiveCluster(temporary, 1)) {
             Process node = cluster.start(1);
             while (node.isAlive() && !Files.readString(cluster.log(1)).contains("node 1 serves clients at ")) {
                 assertThat(node.waitFor(10, TimeUnit.MILLISECONDS)).isFalse();

@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.nemesis.Plan;
@@ -44,7 +43,7 @@ class DemoPageTest {
     @BeforeEach
     void start() throws Exception {
         assumeThat(FaultProxy.isPossible()).as("loopback addresses for a proxy").isTrue();
-        demo = new Demo(new LiveCluster(directory.resolve("nodes"), 3, NodeCommand.class.getName()));
+        demo = new Demo(new LiveCluster(directory.resolve("nodes"), 3));
         demo.start();
         server = new DemoServer(demo, 0);
     }
@@ -209,7 +208,7 @@ class DemoPageTest {
             stop();
             eventually(browser, shown("lost", "The demo has stopped"));
 
-            demo = new Demo(new LiveCluster(directory.resolve("nodes"), 3, NodeCommand.class.getName()));
+            demo = new Demo(new LiveCluster(directory.resolve("nodes"), 3));
             demo.start();
             demo.act("load off");
             demo.act("kill 4");

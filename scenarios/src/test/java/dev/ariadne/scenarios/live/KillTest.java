@@ -8,7 +8,6 @@ import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.Verdict;
-import dev.ariadne.kvstore.cli.NodeCommand;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
@@ -35,7 +34,7 @@ class KillTest {
 
     @Test
     void nothing_acknowledged_is_lost_when_the_leader_or_all_are_killed() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(directory, 3, NodeCommand.class.getName());
+        try (LiveCluster cluster = new LiveCluster(directory, 3);
                 LiveClients clients = new LiveClients(cluster, history, (isUpdate, begun, end) -> {}, 3, 0, 1)) {
             cluster.startAll();
             eventually(() -> cluster.leader().isPresent());

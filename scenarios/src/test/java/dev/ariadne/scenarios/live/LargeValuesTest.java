@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.host.Address;
 import java.net.URI;
@@ -32,7 +31,7 @@ class LargeValuesTest {
     @Timeout(120)
     void node_accepts_more_data_than_its_heap_holds_and_restarts() throws Exception {
         byte[] value = new byte[KvOperation.VALUE_BYTES_MAX];
-        try (LiveCluster cluster = new LiveCluster(directory, 1, NodeCommand.class.getName())) {
+        try (LiveCluster cluster = new LiveCluster(directory, 1)) {
             cluster.startAll();
             awaitLeader(cluster);
             for (int i = 0; i < PUTS; i++) {

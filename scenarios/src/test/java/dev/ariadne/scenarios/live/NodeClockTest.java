@@ -30,7 +30,8 @@ class NodeClockTest {
     @Test
     @Tag("live")
     void a_node_uses_the_distorted_clock(@TempDir Path directory) throws Exception {
-        try (LiveCluster cluster = new LiveCluster(directory, 1, Sluggish.class.getName())) {
+        try (LiveCluster cluster =
+                new LiveCluster(directory, 1, Sluggish.class.getName(), LiveCluster.SMALL, FaultProxy.isPossible())) {
             AdjustableClock.Control control = cluster.clockControl(1);
             Process node = cluster.start(1);
             while (cluster.leader().isEmpty()) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -76,7 +75,7 @@ class TortureTest {
     private boolean torture(long seconds, List<String> strikes, boolean plant) throws Exception {
         Torture.Options options =
                 new Torture.Options(3, TimeUnit.SECONDS.toNanos(seconds), 1, directory, strikes, BACK_NANOS, plant);
-        try (Torture torture = new Torture(options, NodeCommand.class.getName(), lines::add, line -> {})) {
+        try (Torture torture = new Torture(options, lines::add, line -> {})) {
             return torture.run();
         }
     }

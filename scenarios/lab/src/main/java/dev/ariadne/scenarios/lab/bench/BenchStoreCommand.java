@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.lab.bench;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.BaseCommand;
-import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import java.io.IOException;
@@ -39,7 +38,6 @@ import picocli.CommandLine.Option;
 final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
     private static final int DELETIONS_MAX = 20;
     private static final long PAUSE_NANOS = 200_000_000;
-    private static final List<Integer> CLIENTS = List.of(1, 16, 64, 256);
 
     @Option(
             names = "--quick",
@@ -107,14 +105,12 @@ final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
 
     private void measure(Path directory) throws IOException, InterruptedException {
         PrintWriter out = out();
-        String nodeMain = NodeCommand.class.getName();
         if (puts > 0) {
-            new StoreSoak(new StoreSoak.Options(directory, puts, oneDown, jvm), nodeMain, out).run();
+            new StoreSoak(new StoreSoak.Options(directory, puts, oneDown, jvm), out).run();
         } else {
             int seconds = quick ? 2 : 5;
             int rounds = quick ? 1 : 3;
-            StoreBench bench =
-                    new StoreBench(new StoreBench.Options(directory, CLIENTS, seconds, rounds), nodeMain, out);
+            StoreBench bench = new StoreBench(new StoreBench.Options(directory, seconds, rounds), out);
             if (jetcd != null) {
                 bench.addJetcd(jetcd);
             }

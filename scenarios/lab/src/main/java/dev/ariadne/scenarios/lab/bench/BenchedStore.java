@@ -60,22 +60,21 @@ record BenchedStore(
     }
 
     /** Starts our store, accessed over HTTP, with its data in a subdirectory of {@code directory}. */
-    static BenchedStore ariadne(Path directory, String nodeMain) throws IOException {
-        return ariadneOverHttp(directory, nodeMain, OURS, ServerJvm.OPTIONS);
+    static BenchedStore ariadne(Path directory) throws IOException {
+        return ariadneOverHttp(directory, OURS, ServerJvm.OPTIONS);
     }
 
     /** Starts another build of our store, accessed over HTTP. */
-    static BenchedStore otherBuild(Path directory, String nodeMain, String classPath) throws IOException {
+    static BenchedStore otherBuild(Path directory, String classPath) throws IOException {
         List<String> options = new ArrayList<>(ServerJvm.OPTIONS);
         options.addAll(List.of("-cp", classPath));
-        return ariadneOverHttp(directory, nodeMain, OTHER_BUILD, options);
+        return ariadneOverHttp(directory, OTHER_BUILD, options);
     }
 
-    private static BenchedStore ariadneOverHttp(Path directory, String nodeMain, String name, List<String> jvmOptions)
+    private static BenchedStore ariadneOverHttp(Path directory, String name, List<String> jvmOptions)
             throws IOException {
         return ariadneWith(
                 directory,
-                nodeMain,
                 name,
                 jvmOptions,
                 ImmutableMap.of(
@@ -88,10 +87,9 @@ record BenchedStore(
     }
 
     /** Starts our store, accessed through its Java client. */
-    static BenchedStore ariadneFromJava(Path directory, String nodeMain) throws IOException {
+    static BenchedStore ariadneFromJava(Path directory) throws IOException {
         return ariadneWith(
                 directory,
-                nodeMain,
                 OUR_JAVA,
                 ServerJvm.OPTIONS,
                 ImmutableMap.of(
@@ -102,9 +100,9 @@ record BenchedStore(
     }
 
     private static BenchedStore ariadneWith(
-            Path directory, String nodeMain, String name, List<String> jvmOptions, Map<String, Operation> operations)
+            Path directory, String name, List<String> jvmOptions, Map<String, Operation> operations)
             throws IOException {
-        LiveCluster cluster = new LiveCluster(directory.resolve(name), NODES, nodeMain, jvmOptions);
+        LiveCluster cluster = new LiveCluster(directory.resolve(name), NODES, jvmOptions);
         cluster.startAll();
         return new BenchedStore(
                 name, operations, () -> cluster.leader().map(cluster.servers()::get), cluster::pids, cluster::close);

@@ -33,19 +33,17 @@ public class StoreBench {
      * The benchmark's settings.
      *
      * @param directory the directory for temporary data
-     * @param clients the numbers of concurrent clients to measure
      * @param seconds the duration of each measurement
      * @param rounds the number of repetitions; the median is reported
      */
-    public record Options(Path directory, List<Integer> clients, double seconds, int rounds) {
-        public Options {
-            clients = List.copyOf(clients);
-        }
-
+    public record Options(Path directory, double seconds, int rounds) {
         private long nanos() {
             return (long) (1e9 * seconds);
         }
     }
+
+    /** The numbers of concurrent clients to measure. */
+    private static final List<Integer> CLIENTS = List.of(1, 16, 64, 256);
 
     private static final int RAW_CLIENTS = 64;
 
@@ -68,7 +66,6 @@ public class StoreBench {
     private static final long LEAD_IN_NANOS = 150_000_000;
 
     private final Options options;
-    private final String nodeMain;
     private final PrintWriter out;
     private final StoreFigures figures = new StoreFigures();
 
@@ -78,10 +75,8 @@ public class StoreBench {
     private @Nullable Jetcd jetcd;
     private @Nullable String otherClassPath;
 
-    /** @param nodeMain a main class that accepts the flags of {@code ./ariadne node} */
-    public StoreBench(Options options, String nodeMain, PrintWriter out) {
+    public StoreBench(Options options, PrintWriter out) {
         this.options = options;
-        this.nodeMain = nodeMain;
         this.out = out;
     }
 
@@ -174,10 +169,10 @@ public class StoreBench {
     private void round(int round, boolean withEtcd) throws IOException, InterruptedException {
         Path directory = Files.createDirectory(options.directory.resolve("round-" + round));
         try (Closer open = Closer.create()) {
-            BenchedStore ours = warmUp(open.register(BenchedStore.ariadne(directory, nodeMain)));
+            BenchedStore ours = warmUp(open.register(BenchedStore.ariadne(directory)));
             List<BenchedStore> all = new ArrayList<>(List.of(ours));
             if (otherClassPath != null) {
-                all.add(warmUp(open.register(BenchedStore.otherBuild(directory, nodeMain, otherClassPath))));
+                all.add(warmUp(open.register(BenchedStore.otherBuild(directory, otherClassPath))));
             }
             if (withEtcd) {
                 all.add(warmUp(open.register(BenchedStore.etcdOverGrpc(directory))));
@@ -185,11 +180,11 @@ public class StoreBench {
             }
             if (jetcd != null) {
                 all.add(warmUp(open.register(BenchedStore.etcdThrough(jetcd, directory))));
-                all.add(warmUp(open.register(BenchedStore.ariadneFromJava(directory, nodeMain))));
+                all.add(warmUp(open.register(BenchedStore.ariadneFromJava(directory))));
             }
             disk(round);
             for (String operation : ours.operations().keySet()) {
-                for (int clients : options.clients) {
+                for (int clients : CLIENTS) {
                     measure(all, operation, clients);
                 }
             }
@@ -201,11 +196,11 @@ public class StoreBench {
     /** Warms up the cases in reverse order, so that the warm-up ends with the case that is measured first. */
     private BenchedStore warmUp(BenchedStore store) throws IOException, InterruptedException {
         List<Operation> operations = List.copyOf(store.operations().values());
-        try (BenchClients most = store.connect(Collections.max(options.clients), operations.get(0))) {
+        try (BenchClients most = store.connect(Collections.max(CLIENTS), operations.get(0))) {
             most.run(WARM_UP_NANOS);
         }
         for (Operation each : Lists.reverse(operations)) {
-            for (int count : Lists.reverse(options.clients)) {
+            for (int count : Lists.reverse(CLIENTS)) {
                 try (BenchClients clients = store.connect(count, each)) {
                     clients.run(MORE_WARM_UP_NANOS);
                 }

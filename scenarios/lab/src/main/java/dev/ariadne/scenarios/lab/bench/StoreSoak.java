@@ -43,14 +43,11 @@ public class StoreSoak {
     private static final Duration START_MAX = Duration.ofSeconds(60);
 
     private final Options options;
-    private final String nodeMain;
     private final PrintWriter out;
     private final List<byte[]> requests = StoreRequests.puts(KEYS);
 
-    /** @param nodeMain a main class that accepts the flags of {@code ./ariadne node} */
-    public StoreSoak(Options options, String nodeMain, PrintWriter out) {
+    public StoreSoak(Options options, PrintWriter out) {
         this.options = options;
-        this.nodeMain = nodeMain;
         this.out = out;
     }
 
@@ -59,7 +56,7 @@ public class StoreSoak {
         List<String> jvm = new ArrayList<>(ServerJvm.COMMON);
         jvm.addAll(options.jvm);
         jvm.add(JvmLog.option(options.directory));
-        try (LiveCluster cluster = new LiveCluster(options.directory, BenchedStore.NODES, nodeMain, jvm)) {
+        try (LiveCluster cluster = new LiveCluster(options.directory, BenchedStore.NODES, jvm)) {
             cluster.startAll();
             put(cluster, awaitLeader(cluster));
             printMemory(cluster);

@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.lab.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.kvstore.cli.NodeCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ class StoreSoakTest {
         StringWriter said = new StringWriter();
         StoreSoak.Options options =
                 new StoreSoak.Options(directory, 5_000, true, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        new StoreSoak(options, NodeCommand.class.getName(), new PrintWriter(said)).run();
+        new StoreSoak(options, new PrintWriter(said)).run();
         assertThat(said.toString().lines())
                 .anyMatch(line -> line.matches(" +5,000 .* \\d+"))
                 .noneMatch(line -> line.contains("failed"))
