@@ -43,7 +43,9 @@ public interface PlanSource {
     }
 
     /** Returns whether the plans inject faults. */
-    boolean hasFaults();
+    default boolean hasFaults() {
+        return true;
+    }
 
     /** Returns the counters that the runs report. */
     default List<Count> counts() {

@@ -26,37 +26,28 @@ import java.util.stream.Stream;
 
 /** A named generator of plans for our key-value store. */
 public enum Scenario implements PlanSource {
-    CALM("no faults; a failure here is a bug in normal operation"),
-    LOSSY("messages are lost, delayed, duplicated and reordered", FaultKind.NETWORK),
-    PARTITIONS("symmetric and one-way network partitions", FaultKind.PARTITION, FaultKind.CUT_LINK),
-    CRASHES(
-            "processes are killed and machines lose power, at random times and during disk calls",
-            FaultKind.CRASH,
-            FaultKind.CRASH_IN_CALL),
-    MEMBERS(
-            "nodes are added, promoted, demoted, replaced and removed, and leadership is transferred, during partitions",
-            FaultKind.PARTITION,
-            FaultKind.CUT_LINK,
-            FaultKind.CRASH),
-    LEASES(
-            "leaders with a 20% slow clock serve lease reads, transfer leadership and are partitioned",
-            FaultKind.CUT_LINK),
-    SLOW(
-            "disks are slow and processes pause, so that followers need snapshots",
-            FaultKind.SLOW_DISK,
-            FaultKind.PAUSE,
-            FaultKind.NETWORK),
-    OPERATORS(
-            "arbitrary operator requests, including backups and restores, while members are down, lost or never started",
-            FaultKind.PARTITION,
-            FaultKind.CUT_LINK,
-            FaultKind.CRASH,
-            FaultKind.PAUSE,
-            FaultKind.SLOW_DISK),
-    SWARM("each seed chooses its own kinds of faults, cluster size and settings", all()),
-    CATASTROPHE("a fault-free period, then a burst of all kinds of faults", all()),
+    /** No faults; a failure here is a bug in normal operation. */
+    CALM,
+    /** Messages are lost, delayed, duplicated and reordered. */
+    LOSSY(FaultKind.NETWORK),
+    /** Symmetric and one-way network partitions. */
+    PARTITIONS(FaultKind.PARTITION, FaultKind.CUT_LINK),
+    /** Processes are killed and machines lose power, at random times and during disk calls. */
+    CRASHES(FaultKind.CRASH, FaultKind.CRASH_IN_CALL),
+    /** Nodes are added, promoted, demoted, replaced and removed, and leadership is transferred, during partitions. */
+    MEMBERS(FaultKind.PARTITION, FaultKind.CUT_LINK, FaultKind.CRASH),
+    /** Leaders with a 20% slow clock serve lease reads, transfer leadership and are partitioned. */
+    LEASES(FaultKind.CUT_LINK),
+    /** Disks are slow and processes pause, so that followers need snapshots. */
+    SLOW(FaultKind.SLOW_DISK, FaultKind.PAUSE, FaultKind.NETWORK),
+    /** Arbitrary operator requests, including backups and restores, while members are down, lost or never started. */
+    OPERATORS(FaultKind.PARTITION, FaultKind.CUT_LINK, FaultKind.CRASH, FaultKind.PAUSE, FaultKind.SLOW_DISK),
+    /** Each seed chooses its own kinds of faults, cluster size and settings. */
+    SWARM(all()),
+    /** A fault-free period, then a burst of all kinds of faults. */
+    CATASTROPHE(all()),
+    /** Disks fail, fill up, stall, and lose or corrupt data; machines crash during writes and recovery. */
     DISK_AND_CRASH(
-            "disks fail, fill up, stall, and lose or corrupt data; machines crash during writes and recovery",
             FaultKind.CRASH,
             FaultKind.CRASH_IN_CALL,
             FaultKind.CRASH_IN_RECOVERY,
@@ -71,8 +62,8 @@ public enum Scenario implements PlanSource {
             FaultKind.BIT_ROT,
             FaultKind.MISDIRECTION,
             FaultKind.WIPE),
+    /** Frequent membership changes with random settings, during partitions, crashes and leader failures. */
     RECONFIGURATION(
-            "frequent membership changes with random settings, during partitions, crashes and leader failures",
             FaultKind.CRASH,
             FaultKind.POWER_LOSS,
             FaultKind.ROLLING_RESTART,
@@ -82,13 +73,10 @@ public enum Scenario implements PlanSource {
             FaultKind.ISOLATION,
             FaultKind.CUT_LINK,
             FaultKind.NETWORK),
-    LONG_PARTITION(
-            "some links are cut in one or both directions for nearly the whole run",
-            FaultKind.CRASH,
-            FaultKind.PAUSE,
-            FaultKind.BAD_LINK),
+    /** Some links are cut in one or both directions for nearly the whole run. */
+    LONG_PARTITION(FaultKind.CRASH, FaultKind.PAUSE, FaultKind.BAD_LINK),
+    /** Messages and syncs take as long as an election timeout, so leaders change often. */
     SHORT_REIGNS(
-            "messages and syncs take as long as an election timeout, so leaders change often",
             FaultKind.BAD_LINK,
             FaultKind.CLOG,
             FaultKind.PARTITION,
@@ -96,19 +84,18 @@ public enum Scenario implements PlanSource {
             FaultKind.CRASH,
             FaultKind.DISK_STALL,
             FaultKind.SLOW_DISK),
+    /** Too many clients for short queues and slow disks, processors and links. */
     OVERLOAD(
-            "too many clients for short queues and slow disks, processors and links",
             FaultKind.SLOW_DISK,
             FaultKind.DISK_STALL,
             FaultKind.SLOW_CPU,
             FaultKind.BAD_LINK,
             FaultKind.CLOG,
             FaultKind.PAUSE),
-    UNRESTRICTED("corruption may affect a majority of the disks, so only safety is checked", all()),
-    REWRITES(
-            "leaders resend and overwrite the tail of a follower's log while its disk lags",
-            FaultKind.RESET,
-            FaultKind.CRASH);
+    /** Corruption may affect a majority of the disks, so only safety is checked. */
+    UNRESTRICTED(all()),
+    /** Leaders resend and overwrite the tail of a follower's log while its disk lags. */
+    REWRITES(FaultKind.RESET, FaultKind.CRASH);
 
     /** Faults from which a disk does not recover. An affected node may be unavailable for the rest of the run. */
     private static final List<FaultKind> DAMAGE = List.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTION, FaultKind.WIPE);
@@ -116,7 +103,6 @@ public enum Scenario implements PlanSource {
     /** One in this many seeds may corrupt disks. In {@link #UNRESTRICTED}, every seed may. */
     private static final int DAMAGED_ONE_IN = 3;
 
-    private final String summary;
     private final ImmutableList<FaultKind> kinds;
 
     /**
@@ -129,15 +115,10 @@ public enum Scenario implements PlanSource {
                 .toArray(FaultKind[]::new);
     }
 
-    Scenario(String summary, FaultKind... kinds) {
-        this.summary = summary;
+    Scenario(FaultKind... kinds) {
         this.kinds = Stream.of(kinds)
                 .filter(kind -> kind != FaultKind.WALL_CLOCK) // the store's nodes never read the wall clock
                 .collect(ImmutableList.toImmutableList());
-    }
-
-    public String summary() {
-        return summary;
     }
 
     @Override

@@ -25,7 +25,9 @@ public interface ObservedCluster {
     SimDisk disk(int node);
 
     /** Returns a copy of the node's disk after a worst-case power failure at this instant. */
-    BridgedDisk durableDisk(int node);
+    default BridgedDisk durableDisk(int node) {
+        return new BridgedDisk(disk(node).durableAt(world().now()));
+    }
 
     /** Returns the node's Raft node, or null while the node is down. */
     @Nullable

@@ -48,11 +48,6 @@ public record Etcd(boolean serializableReads) implements PlanSource {
     }
 
     @Override
-    public boolean hasFaults() {
-        return true;
-    }
-
-    @Override
     public List<Count> counts() {
         return Count.ofMachines(Count.OPERATIONS_REFUSED);
     }

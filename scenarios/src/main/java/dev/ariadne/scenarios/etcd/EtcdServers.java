@@ -21,16 +21,14 @@ final class EtcdServers {
     private static final int PEER_PORT = 2380;
     private static final Pattern ELECTED = Pattern.compile("became leader at term (\\d+)");
 
-    private final Cluster cluster;
-
     /** The machine that won the election of each term. */
     private final TreeMap<Long, Machine> leaders = new TreeMap<>();
 
     /** Adds the servers, which start when simulated time next passes. */
     EtcdServers(Sim sim, EtcdSettings settings) {
-        cluster = sim.cluster(PROGRAM, IDS.size(), Linux.program(PROGRAM), node -> arguments(node, settings));
+        Cluster cluster = sim.cluster(PROGRAM, IDS.size(), Linux.program(PROGRAM), node -> arguments(node, settings));
         cluster.readyOnPort(CLIENT_PORT);
-        machines().forEach(machine -> machine.onPrint(line -> logged(machine, line)));
+        cluster.machines().forEach(machine -> machine.onPrint(line -> logged(machine, line)));
     }
 
     private static List<String> arguments(Cluster.Node node, EtcdSettings settings) {
@@ -66,9 +64,5 @@ final class EtcdServers {
 
     int termsWithLeader() {
         return leaders.size();
-    }
-
-    List<Machine> machines() {
-        return cluster.machines();
     }
 }

@@ -26,14 +26,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at the time when the response arrived, from {@link System#nanoTime}
  * @param role the Raft role, such as {@code LEADER}
- * @param leader the ID of the leader that the node knows, or 0 if it knows none
  */
 public record NodeStatus(
         long at,
         int id,
         String role,
         long term,
-        int leader,
         long commit,
         long applied,
         boolean diskFull,
@@ -97,7 +95,6 @@ public record NodeStatus(
                         (int) number(map, "id"),
                         role,
                         number(map, "term"),
-                        (int) number(map, "leader"),
                         number(map, "commit"),
                         number(map, "applied"),
                         Boolean.TRUE.equals(map.get("diskFull")),

@@ -26,18 +26,13 @@ final class ProxyLink {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    private Quality quality = Quality.GOOD;
+    private volatile Quality quality = Quality.GOOD;
 
     /** The time at which a bandwidth-limited link finishes transmitting the data accepted so far. */
     private long busyUntil = System.nanoTime();
 
     Quality quality() {
-        lock.lock();
-        try {
-            return quality;
-        } finally {
-            lock.unlock();
-        }
+        return quality;
     }
 
     void set(Quality next) {

@@ -85,6 +85,7 @@ public record MachineRun(Sim sim, Counts counts, History history) {
         }
         Operations operations = prepared.get(0).operations();
         counts.addTotalsOf(finished);
+        finished.supervisor().processes().forEach(process -> counts.add(Count.STARTS, process.incarnations()));
         counts.add(Count.OPERATIONS_DONE, operations.done);
         counts.add(Count.OPERATIONS_REFUSED, operations.refused);
         counts.add(Count.OPERATIONS_UNKNOWN, operations.unknown);

@@ -38,7 +38,7 @@ final class LivenessCheck {
         this.settings = settings;
         this.servers = servers;
         this.faults = faults;
-        ReplicaTrace replicas = new ReplicaTrace(sim.world().trace(), sim.network());
+        ReplicaTrace replicas = new ReplicaTrace(sim.world().trace(), sim.network()::isBlocked);
         replicas.voters(List.of(settings.machines()));
         cluster = new Probe.OfCluster(sim, clients.newCaller());
         settings.machines()

@@ -21,14 +21,13 @@ public final class Counts {
         return sums.getOrDefault(count, 0L);
     }
 
-    /** Adds the messages, starts, disk calls, events and simulated time of a finished run. */
+    /** Adds the messages, disk calls, events and simulated time of a finished run. */
     public void addTotalsOf(Sim sim) {
         NetworkCounters network = sim.network().counters();
         add(Count.MESSAGES_DELIVERED, network.delivered());
         add(Count.MESSAGES_LOST, network.lost());
         add(Count.MESSAGES_CUT_OFF, network.cutOff());
         for (SimProcess process : sim.supervisor().processes()) {
-            add(Count.STARTS, process.incarnations());
             add(Count.DISK_COMPLETIONS, process.disk().completions());
             add(Count.WRITES_LOST_BY_POWER, process.disk().lostByPower());
         }

@@ -24,7 +24,6 @@ import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.scenarios.cluster.ClusterListener;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
-import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.cluster.ObservedCluster;
 import dev.ariadne.sim.disk.Crash;
 import java.io.IOException;
@@ -117,12 +116,7 @@ public final class Oracles implements ClusterListener {
     }
 
     /** Must be called before the cluster starts. */
-    public void watch(KvCluster cluster) {
-        observe(cluster);
-    }
-
-    /** Like {@link #watch}, for any cluster. */
-    public void observe(ObservedCluster cluster) {
+    public void watch(ObservedCluster cluster) {
         view.watch(cluster);
         cluster.nodes().forEach(node -> applied.add(-1L));
         FeatureCounts recording = FeatureCounts.recording();

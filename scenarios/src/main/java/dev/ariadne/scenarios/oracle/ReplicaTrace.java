@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.story.Replication;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.EventKind;
@@ -27,11 +26,7 @@ public final class ReplicaTrace {
     private String loss = "";
 
     /** Must be called before the first fault. */
-    public ReplicaTrace(Trace trace, SimNetwork network) {
-        this(trace, network::isBlocked);
-    }
-
-    ReplicaTrace(Trace trace, BiPredicate<Integer, Integer> isBlocked) {
+    public ReplicaTrace(Trace trace, BiPredicate<Integer, Integer> isBlocked) {
         this.trace = trace;
         this.isBlocked = isBlocked;
         trace.watch(this::observe);

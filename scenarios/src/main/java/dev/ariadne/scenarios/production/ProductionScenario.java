@@ -60,11 +60,6 @@ public record ProductionScenario(String text) implements PlanSource {
     }
 
     @Override
-    public boolean hasFaults() {
-        return true;
-    }
-
-    @Override
     public List<Count> counts() {
         return Count.ofMachines(
                 Count.OPERATIONS_REFUSED,

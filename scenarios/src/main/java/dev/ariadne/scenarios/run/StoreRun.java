@@ -19,9 +19,7 @@ import dev.ariadne.sim.nemesis.FaultAtlas;
 import dev.ariadne.sim.nemesis.Nemesis;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.network.NetworkCounters;
 import dev.ariadne.sim.process.Buggify;
-import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.World;
@@ -66,12 +64,11 @@ final class StoreRun {
         knobs = Knobs.fromText(plan.knobs());
         world = sim.world();
         Oracles first = new Oracles(knobs, this::diskFails, counts);
-        cluster = new KvCluster(sim, knobs, first);
+        cluster = new KvCluster(world, sim.network(), sim.supervisor(), knobs, first);
         first.watch(cluster);
         generations = new ClusterGenerations(cluster, first, this::workload);
         workload = new Workload(
                 cluster,
-                knobs,
                 historyCheck.perKey(),
                 historyCheck.allKeys(),
                 what -> oracles().report("Reply", 0, what),
@@ -264,19 +261,10 @@ final class StoreRun {
         counts.add(Count.OPERATIONS_UNKNOWN, workload.unknown());
         counts.add(Count.SESSIONS_EXPIRED, cluster.sessionsExpired());
         counts.add(Count.FAULTS, faults().size());
-        NetworkCounters network = cluster.network().counters();
-        counts.add(Count.MESSAGES_DELIVERED, network.delivered());
-        counts.add(Count.MESSAGES_LOST, network.lost());
-        counts.add(Count.MESSAGES_CUT_OFF, network.cutOff());
-        counts.add(Count.MESSAGES_DUPLICATED, network.duplicated());
+        counts.add(Count.MESSAGES_DUPLICATED, cluster.network().counters().duplicated());
         counts.add(Count.MESSAGES_DAMAGED, cluster.damaged());
         counts.add(Count.MESSAGES_OF_STRANGERS, cluster.strangers());
-        for (SimProcess process : cluster.supervisor().processes()) {
-            counts.add(Count.DISK_COMPLETIONS, process.disk().completions());
-            counts.add(Count.WRITES_LOST_BY_POWER, process.disk().lostByPower());
-        }
         counts.add(Count.TIMER_TICKS, cluster.supervisor().timersRung());
-        counts.add(Count.EVENTS, world.steps());
-        counts.add(Count.SIMULATED_MILLIS, world.now() / 1_000_000);
+        counts.addTotalsOf(sim);
     }
 }

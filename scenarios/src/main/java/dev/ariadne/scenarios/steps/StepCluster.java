@@ -5,7 +5,6 @@ import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
-import dev.ariadne.scenarios.cluster.BridgedDisk;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.ObservedCluster;
@@ -54,7 +53,7 @@ final class StepCluster implements ObservedCluster {
         ids = IntStream.rangeClosed(1, settings.size()).boxed().toList();
         ids.forEach(id -> nodes.add(new StepNode(this, id)));
         oracles = new Oracles(settings.knobs(), id -> node(id).mayMeetError || node(id).isCorrupted(), counts);
-        oracles.observe(this);
+        oracles.watch(this);
         service = serviceOf.apply(this);
         long voters = settings.knobs().get(Knob.NODES);
         AddressBook first = AddressBook.EMPTY;
@@ -233,11 +232,6 @@ final class StepCluster implements ObservedCluster {
     @Override
     public SimDisk disk(int node) {
         return node(node).disk.medium();
-    }
-
-    @Override
-    public BridgedDisk durableDisk(int node) {
-        return new BridgedDisk(disk(node).durableAt(world.now()));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.ariadne.scenarios.workload;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
@@ -23,7 +21,6 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.cluster.Knob;
-import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.workload.PlannedChange.Verb;
 import dev.ariadne.sim.disk.Crash;
@@ -70,7 +67,7 @@ final class Operator {
     /** Tests whether the cluster keeps a quorum without the given node. */
     private final IntPredicate canSpare;
 
-    private final @Nullable Successors successors;
+    private final Successors successors;
     private final long patience;
     private final Deque<PlannedChange> planned = new ArrayDeque<>();
 
@@ -105,13 +102,13 @@ final class Operator {
     /** The removed members that still run on their old disks. */
     private final TreeSet<Integer> retired = new TreeSet<>();
 
-    Operator(KvCluster cluster, Knobs knobs, IntPredicate canSpare, @Nullable Successors successors) {
+    Operator(KvCluster cluster, IntPredicate canSpare, Successors successors) {
         this.cluster = cluster;
         this.canSpare = canSpare;
         this.successors = successors;
-        patience = knobs.nanos(Knob.OPERATION_MILLIS);
+        patience = cluster.knobs().nanos(Knob.OPERATION_MILLIS);
         known = Configuration.of(
-                LongStream.rangeClosed(1, knobs.get(Knob.NODES)).toArray());
+                LongStream.rangeClosed(1, cluster.knobs().get(Knob.NODES)).toArray());
         cluster.network().register(ENDPOINT, this::receive);
         cluster.world().trace().name(ENDPOINT, "operator");
     }
@@ -121,9 +118,9 @@ final class Operator {
             switch (action.verb()) {
                 case RUSH -> rush(NodeId.of(action.number()));
                 case COPY_DISK -> copyDisk(action.number());
-                case BACKUP -> requireNonNull(successors).backUp(action.number());
-                case RESTORE -> requireNonNull(successors).restore(action.number());
-                case RENEW -> requireNonNull(successors).renew(action.number());
+                case BACKUP -> successors.backUp(action.number());
+                case RESTORE -> successors.restore(action.number());
+                case RENEW -> successors.renew(action.number());
                 default -> enqueue(change);
             }
         } else {

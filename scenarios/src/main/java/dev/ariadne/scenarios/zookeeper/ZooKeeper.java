@@ -88,11 +88,6 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
     }
 
     @Override
-    public boolean hasFaults() {
-        return true;
-    }
-
-    @Override
     public List<Count> counts() {
         return Count.ofMachines(Count.QUORUMS_DAMAGED);
     }

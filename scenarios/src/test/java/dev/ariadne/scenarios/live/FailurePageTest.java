@@ -122,7 +122,7 @@ class FailurePageTest {
     void slider_shows_the_logs_and_the_quorum_at_the_selected_time() throws Exception {
         Chronicle chronicle = new Chronicle();
         Trace trace = new Trace(chronicle);
-        ReplicaTrace replicas = new ReplicaTrace(trace, new SimNetwork(new World(1, trace)));
+        ReplicaTrace replicas = new ReplicaTrace(trace, new SimNetwork(new World(1, trace))::isBlocked);
         replicas.voters(List.of(List.of(1, 2)));
         trace.add(0, 1, Origin.NONE, Activity.Kind.LOG, "out", 0, 0, 0, 0, "a run with machines");
         replicas.role(0, 1, "LEADER", 2);

@@ -17,6 +17,9 @@ import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.network.SimNetwork;
+import dev.ariadne.sim.process.Supervisor;
+import dev.ariadne.sim.process.SupervisorListener;
 import dev.ariadne.sim.world.World;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +45,9 @@ class OraclesTest {
 
     @BeforeEach
     void electLeader() {
-        KvCluster cluster = new KvCluster(world, knobs, oracles);
+        SimNetwork network = new SimNetwork(world);
+        Supervisor supervisor = new Supervisor(world, network, new SupervisorListener() {});
+        KvCluster cluster = new KvCluster(world, network, supervisor, knobs, oracles);
         oracles.watch(cluster);
         cluster.startAll();
         world.runUntil(2 * SECOND);

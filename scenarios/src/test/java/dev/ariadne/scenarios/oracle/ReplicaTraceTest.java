@@ -15,7 +15,7 @@ class ReplicaTraceTest {
     private final Chronicle chronicle = new Chronicle();
     private final Trace trace = new Trace(chronicle);
     private final SimNetwork network = new SimNetwork(new World(1, trace));
-    private final ReplicaTrace replicas = new ReplicaTrace(trace, network);
+    private final ReplicaTrace replicas = new ReplicaTrace(trace, network::isBlocked);
 
     @Test
     void quorum_needs_a_running_and_connected_majority_of_each_group() {
