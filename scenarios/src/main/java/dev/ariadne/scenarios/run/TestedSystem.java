@@ -121,7 +121,7 @@ public enum TestedSystem {
             case STEPS -> FinishedRun.of(StepRun.of(plan, trace));
             case NODE -> FinishedRun.of(plan, NodeRun.of(plan, trace, until));
             case PRODUCTION -> FinishedRun.of(plan, ProductionRun.of(plan, trace, until));
-            case ZOOKEEPER -> FinishedRun.of(plan, ZooKeeperRun.of(plan, trace, until));
+            case ZOOKEEPER -> FinishedRun.of(plan, ZooKeeperRun.of(plan, trace, until), ZooKeeperRun::knownViolations);
             case ETCD -> FinishedRun.of(plan, EtcdRun.of(plan, trace, until));
         };
     }

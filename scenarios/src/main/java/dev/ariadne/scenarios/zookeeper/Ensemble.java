@@ -3,6 +3,8 @@ package dev.ariadne.scenarios.zookeeper;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Task;
+import dev.ariadne.sim.thread.SimThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -130,6 +133,23 @@ final class Ensemble {
         return 2 * renewed.size() >= machines.size();
     }
 
+    /**
+     * Starts clients on a new machine. The objects that choose their calls live outside that machine.
+     *
+     * @param servers the connect string of each client
+     */
+    void startClients(
+            String name, Class<?> program, List<String> servers, List<? extends UnaryOperator<List<Object>>> callers)
+            throws ReflectiveOperationException {
+        List<UnaryOperator<List<Object>>> outside = new ArrayList<>();
+        callers.forEach(caller -> outside.add(answer -> SimThread.simulate(() -> caller.apply(answer))));
+        Simulator.of(sim)
+                .machine(name, programs)
+                .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")
+                .run((Task) program.getConstructor(List.class, int.class, List.class)
+                        .newInstance(servers, settings.sessionMillis(), outside));
+    }
+
     /** Returns the connect string for a client that may use any server. */
     String addresses() {
         return machines.stream().map(Ensemble::address).collect(Collectors.joining(","));
@@ -137,10 +157,6 @@ final class Ensemble {
 
     static String address(Machine server) {
         return server.name() + ":2181";
-    }
-
-    ClassLoader programs() {
-        return programs;
     }
 
     List<Machine> machines() {

@@ -3,6 +3,9 @@ package dev.ariadne.scenarios.zookeeper;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.scenarios.guest.Guest;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.TestClasses;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +61,14 @@ public final class Release {
     /** Returns the class loader for servers and clients. */
     ClassLoader programs() {
         return programs;
+    }
+
+    /** Loads the clients' program for the machines of one run. */
+    Class<?> clientProgram(Sim sim) throws ClassNotFoundException {
+        Class<?> type = programs.loadClass("zookeeper.Clients");
+        TestClasses classes = TestClasses.of(type);
+        Simulator.of(sim).atEnd(classes::close);
+        return classes.find(type);
     }
 
     /**

@@ -6,7 +6,6 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -21,7 +20,6 @@ import java.util.function.UnaryOperator;
  * requests a second.
  */
 public final class SteadyEnsemble {
-    private static final int SESSION_MILLIS = 8_000;
     private static final long PAUSE_MILLIS = 200;
     private static final Budget BUDGET = new Budget(100_000_000, 36_000_000_000_000L);
 
@@ -37,7 +35,7 @@ public final class SteadyEnsemble {
      * @param steady the cost from the time the servers were up until the end
      * @param steadySeconds the simulated duration of that period
      */
-    public record Cost(double total, double steady, long steadySeconds, String hash) {
+    public record Cost(double total, double steady, long steadySeconds) {
         public double simulatedPerSecond() {
             return steadySeconds / steady;
         }
@@ -53,11 +51,10 @@ public final class SteadyEnsemble {
     /** Runs a seed to its end and measures its cost. */
     public Cost run(long seed, int clients, Duration time) {
         double[] cpu = {cpuSeconds(), 0, 0};
-        Trace trace = new Trace();
-        Sim sim = Sim.play(playing -> play(playing, clients, time, cpu), seed, BUDGET, trace);
+        Sim sim = Sim.play(playing -> play(playing, clients, time, cpu), seed, BUDGET, new Trace());
         verify(sim.violation() == null, "seed %s of a steady ensemble: %s", seed, sim.violation());
         return new Cost(
-                cpuSeconds() - cpu[0], cpu[2] - cpu[1], time.minus(START).toSeconds(), trace.hashText());
+                cpuSeconds() - cpu[0], cpu[2] - cpu[1], time.minus(START).toSeconds());
     }
 
     private void play(Sim sim, int clients, Duration time, double[] cpu) throws ReflectiveOperationException {
@@ -81,17 +78,8 @@ public final class SteadyEnsemble {
             for (int client = 0; client < clients; client++) {
                 callers.add(new Steady("/client" + client));
             }
-            Class<?> type = release.programs().loadClass("zookeeper.Clients");
-            TestClasses classes = TestClasses.of(type);
-            Simulator.of(sim).atEnd(classes::close);
-            Simulator.of(sim)
-                    .machine("clients", release.programs())
-                    .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")
-                    .run(ZooKeeperRun.clients(
-                            classes.find(type),
-                            Collections.nCopies(clients, ensemble.addresses()),
-                            SESSION_MILLIS,
-                            callers));
+            ensemble.startClients(
+                    "clients", release.clientProgram(sim), Collections.nCopies(clients, ensemble.addresses()), callers);
         }
         sim.runFor(START);
         cpu[1] = cpuSeconds();

@@ -11,16 +11,11 @@ import dev.ariadne.scenarios.machines.MachineRun;
 import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
-import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.zookeeper.Caller.Due;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.Task;
-import dev.ariadne.sim.machine.TestClasses;
-import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,13 +23,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * run. After the faults end, the ensemble must respond and all servers must show the same tree. Both checks are
  * repeated after all servers have been killed and restarted. Finally, the clients' history is checked.
  */
-public final class ZooKeeperRun {
+public final class ZooKeeperRun implements MachineRun.Phases {
     private static final long EVENTS_MAX = 5_000_000;
     private static final long CHECKER_STEPS_MAX = 2_000_000;
 
@@ -51,19 +45,42 @@ public final class ZooKeeperRun {
      */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
+    private final Sim sim;
+    private final Counts counts;
     private final Plan plan;
     private final EnsembleSettings settings;
     private final List<Caller> callers = new ArrayList<>();
     private final List<TreeReader> readers = new ArrayList<>();
-    private @Nullable Ledger ledger;
-    private @Nullable MachineRun finished;
+    private final Ledger ledger;
+    private final Ensemble ensemble;
+
+    /** The clients' program, as machines load it. */
+    private final Class<?> program;
 
     /** Whether the faults have ended. */
     private boolean healed;
 
-    private ZooKeeperRun(Plan plan) {
+    private ZooKeeperRun(Sim sim, Counts counts, Plan plan, Release release, List<List<Due>> calls)
+            throws ReflectiveOperationException {
+        this.sim = sim;
+        this.counts = counts;
         this.plan = plan;
         settings = EnsembleSettings.fromText(plan.knobs());
+        program = release.clientProgram(sim);
+        Consumer<String> complaints = what -> sim.always("Transactions", false, () -> what);
+        ledger = new Ledger(complaints);
+        sim.diskModel(settings.diskModel());
+        Simulator.of(sim).schedule().use(new PlanKnobs(plan.knobs()).scheduling());
+        settings.known().forEach(sim::ignoreViolation);
+        ensemble = new Ensemble(sim, settings, release.programs(), this::mayBeRenewed);
+        for (int client = 0; client < calls.size(); client++) {
+            callers.add(new Caller(client, calls.get(client), ledger, sim.world()::now, complaints));
+        }
+        sim.nemesis().resolveWith(word -> word.equals(ZooKeeper.LEADER) ? ensemble.leader() : OptionalInt.empty());
+        Simulator.of(sim).faults(plan.faults());
+        ensemble.start();
+        ensemble.startClients("clients", program, Collections.nCopies(callers.size(), ensemble.addresses()), callers);
+        Simulator.of(sim).atEnd(() -> counts.add(Count.TERMS_WITH_LEADER, ledger.epochs()));
     }
 
     /**
@@ -72,27 +89,19 @@ public final class ZooKeeperRun {
      * @param until the simulated time at which the run exceeds its budget
      * @throws IllegalArgumentException if the plan is invalid for an ensemble
      */
-    public static ZooKeeperRun of(Plan plan, Trace trace, long until) {
+    public static MachineRun of(Plan plan, Trace trace, long until) {
         String version = EnsembleSettings.fromText(plan.knobs()).version();
         release(version).warmUp(() -> once(new ZooKeeper(version).plan(0), new Trace(), Long.MAX_VALUE));
         return once(plan, trace, until);
     }
 
-    /** Runs a plan to its end. */
-    public static ZooKeeperRun of(Plan plan, Trace trace) {
-        return of(plan, trace, Long.MAX_VALUE);
-    }
-
     /** Runs a plan without a warm-up run. The first run in a JVM may have a different trace than later ones. */
-    static ZooKeeperRun once(Plan plan, Trace trace, long until) {
-        ZooKeeperRun run = new ZooKeeperRun(plan);
-        Release release = release(run.settings.version());
-        List<List<Due>> calls = run.calls();
-        run.finished = MachineRun.of(
-                plan, trace, until, EVENTS_MAX, (sim, counts) -> run.prepare(sim, counts, release, calls));
-        run.counts()
-                .add(Count.TERMS_WITH_LEADER, Objects.requireNonNull(run.ledger).epochs());
-        return run;
+    static MachineRun once(Plan plan, Trace trace, long until) {
+        EnsembleSettings settings = EnsembleSettings.fromText(plan.knobs());
+        Release release = release(settings.version());
+        List<List<Due>> calls = calls(plan, settings.clients());
+        return MachineRun.of(
+                plan, trace, until, EVENTS_MAX, (sim, counts) -> new ZooKeeperRun(sim, counts, plan, release, calls));
     }
 
     private static Release release(String version) {
@@ -104,9 +113,9 @@ public final class ZooKeeperRun {
     }
 
     /** Returns the planned calls of each client. */
-    private List<List<Due>> calls() {
+    private static List<List<Due>> calls(Plan plan, int clients) {
         List<List<Due>> calls = new ArrayList<>();
-        for (int client = 0; client < settings.clients(); client++) {
+        for (int client = 0; client < clients; client++) {
             calls.add(new ArrayList<>());
         }
         for (Plan.TimedOperation timed : plan.operations()) {
@@ -119,126 +128,67 @@ public final class ZooKeeperRun {
         return calls;
     }
 
-    private MachineRun.Phases prepare(Sim playing, Counts counts, Release release, List<List<Due>> calls)
-            throws ReflectiveOperationException {
-        ClassLoader programs = release.programs();
-        Class<?> type = programs.loadClass("zookeeper.Clients");
-        TestClasses classes = TestClasses.of(type);
-        Simulator.of(playing).atEnd(classes::close);
-        Ledger seen = new Ledger(what -> playing.always("Transactions", false, () -> what));
-        ledger = seen;
-        playing.diskModel(settings.diskModel());
-        Simulator.of(playing).schedule().use(new PlanKnobs(plan.knobs()).scheduling());
-        settings.known().forEach(playing::ignoreViolation);
-        Ensemble ensemble =
-                new Ensemble(playing, settings, programs, (server, why) -> mayBeRenewed(playing, server, why));
-        for (int client = 0; client < calls.size(); client++) {
-            callers.add(new Caller(
-                    client,
-                    calls.get(client),
-                    seen,
-                    playing.world()::now,
-                    what -> playing.always("Transactions", false, () -> what)));
-        }
-        playing.nemesis().resolveWith(word -> word.equals(ZooKeeper.LEADER) ? ensemble.leader() : OptionalInt.empty());
-        Simulator.of(playing).faults(plan.faults());
-        ensemble.start();
-        Simulator.of(playing)
-                .machine("clients", programs)
-                .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")
-                .run(clients(
-                        classes.find(type),
-                        Collections.nCopies(callers.size(), ensemble.addresses()),
-                        settings.sessionMillis(),
-                        callers));
-        return new MachineRun.Phases() {
-            @Override
-            public void runPlan() {
-                playing.runFor(Duration.ofNanos(settings.end()));
-            }
+    @Override
+    public void runPlan() {
+        sim.runFor(Duration.ofNanos(settings.end()));
+    }
 
-            @Override
-            public void recover() {
-                Simulator.of(playing).heal();
-                playing.runFor(Duration.ofSeconds(1)); // a server may still stop because of an earlier fault
-                healed = true;
-            }
+    @Override
+    public void recover() {
+        Simulator.of(sim).heal();
+        sim.runFor(Duration.ofSeconds(1)); // a server may still stop because of an earlier fault
+        healed = true;
+    }
 
-            @Override
-            public void checkState() throws ReflectiveOperationException {
-                demand(playing, ensemble, classes.find(type));
-            }
+    @Override
+    public MachineRun.Operations operations() {
+        return new MachineRun.Operations(
+                callers.stream().mapToLong(Caller::done).sum(),
+                /* refused= */ 0,
+                callers.stream().mapToLong(Caller::unknown).sum());
+    }
 
-            @Override
-            public void checkHistory() {
-                if (!ensemble.isLost()) {
-                    checkLinearizability(playing, counts, seen.history());
-                }
-            }
-
-            @Override
-            public MachineRun.Operations operations() {
-                return new MachineRun.Operations(
-                        callers.stream().mapToLong(Caller::done).sum(),
-                        /* refused= */ 0,
-                        callers.stream().mapToLong(Caller::unknown).sum());
-            }
-
-            @Override
-            public History history() {
-                return seen.history();
-            }
-        };
+    @Override
+    public History history() {
+        return ledger.history();
     }
 
     /**
      * Handles a server that fails to start. If the faults have already ended, the failure is reported as a violation,
      * which ends the run unless it is a known violation.
      */
-    private boolean mayBeRenewed(Sim playing, int server, String why) {
-        playing.always("Starts", !healed, () -> "zk" + server + " cannot start on a disk that is well: " + why);
+    private boolean mayBeRenewed(int server, String why) {
+        sim.always("Starts", !healed, () -> "zk" + server + " cannot start on a disk that is well: " + why);
         return healed;
     }
 
-    /** Returns the client program for a machine. The objects that choose its calls live outside that machine. */
-    static Task clients(
-            Class<?> type, List<String> servers, int sessionMillis, List<? extends UnaryOperator<List<Object>>> callers)
-            throws ReflectiveOperationException {
-        List<UnaryOperator<List<Object>>> outside = new ArrayList<>();
-        callers.forEach(caller -> outside.add(answer -> SimThread.simulate(() -> caller.apply(answer))));
-        return (Task)
-                type.getConstructor(List.class, int.class, List.class).newInstance(servers, sessionMillis, outside);
-    }
-
-    private void demand(Sim playing, Ensemble ensemble, Class<?> type) throws ReflectiveOperationException {
+    @Override
+    public void checkState() throws ReflectiveOperationException {
         List<String> nodes = plan.operations().stream()
                 .map(timed -> PlannedCall.parse(timed.operation()).node())
                 .distinct()
                 .sorted()
                 .toList();
-        if (!answer(playing, ensemble, nodes)) {
+        if (!answer(nodes)) {
             return;
         }
-        checkLogs(playing, ensemble);
+        checkLogs();
         List<String> addresses = new ArrayList<>();
         for (Machine server : ensemble.machines()) {
             addresses.add(Ensemble.address(server));
             readers.add(new TreeReader());
         }
-        Simulator.of(playing)
-                .machine("readers", ensemble.programs())
-                .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")
-                .run(clients(type, addresses, settings.sessionMillis(), readers));
-        String before = agree(playing, ensemble);
-        checkLogs(playing, ensemble);
+        ensemble.startClients("readers", program, addresses, readers);
+        String before = agree();
+        checkLogs();
         ensemble.kill();
-        String after = agree(playing, ensemble);
+        String after = agree();
         if (before != null && after != null) {
-            playing.always(
+            sim.always(
                     "Durability",
                     before.equals(after),
                     () -> "before all were killed " + before + ", after it " + after);
-            answer(playing, ensemble, nodes);
+            answer(nodes);
         }
     }
 
@@ -246,11 +196,11 @@ public final class ZooKeeperRun {
      * Makes every client read every znode. Returns false if the ensemble can no longer be expected to respond because a
      * known violation has occurred.
      */
-    private boolean answer(Sim playing, Ensemble ensemble, List<String> nodes) {
+    private boolean answer(List<String> nodes) {
         callers.forEach(caller -> caller.probe(nodes));
-        boolean answered = Simulator.of(playing)
+        boolean answered = Simulator.of(sim)
                 .runUntil(() -> ensemble.isLost() || callers.stream().allMatch(Caller::isIdle), PATIENCE);
-        playing.always(
+        sim.always(
                 "Answers",
                 answered,
                 () -> "clients have no answers " + PATIENCE.toSeconds() + " s after the last fault: " + ensemble);
@@ -261,11 +211,11 @@ public final class ZooKeeperRun {
      * Checks that no disk lacks a transaction. A missing transaction may be invisible in the tree, because later
      * transactions may have overwritten its znode.
      */
-    private void checkLogs(Sim playing, Ensemble ensemble) {
-        Set<Long> shown = Objects.requireNonNull(ledger).transactions();
+    private void checkLogs() {
+        Set<Long> shown = ledger.transactions();
         for (Machine server : ensemble.machines()) {
             OptionalLong hole = TransactionLog.of(server).hole(shown);
-            playing.always(
+            sim.always(
                     "Log",
                     hole.isEmpty(),
                     () -> "%s has no transaction %x on its disk%s, but later ones: %s"
@@ -281,13 +231,13 @@ public final class ZooKeeperRun {
      * Waits until all servers show the same tree, and returns it. Returns null if they never agree because of a known
      * violation.
      */
-    private @Nullable String agree(Sim playing, Ensemble ensemble) {
+    private @Nullable String agree() {
         readers.forEach(TreeReader::forget);
-        Simulator.of(playing)
+        Simulator.of(sim)
                 .runUntil(
                         () -> ensemble.isLost() || isSame() || readers.stream().allMatch(TreeReader::isSettled),
                         PATIENCE);
-        playing.always(
+        sim.always(
                 "Agreement",
                 ensemble.isLost() || isSame(),
                 () -> "servers show different nodes after the last fault: " + ensemble + "; "
@@ -300,12 +250,16 @@ public final class ZooKeeperRun {
                 && readers.stream().map(TreeReader::tree).distinct().count() == 1;
     }
 
-    private static void checkLinearizability(Sim playing, Counts counts, History history) {
+    @Override
+    public void checkHistory() {
+        if (ensemble.isLost()) {
+            return;
+        }
         Verdict verdict = LinearizabilityChecker.check(
-                new AutoEngine(), Models.keyValue(), history, Limits.steps(CHECKER_STEPS_MAX));
+                new AutoEngine(), Models.keyValue(), history(), Limits.steps(CHECKER_STEPS_MAX));
         counts.add(Count.CHECKER_STEPS, verdict.steps());
         counts.add(Count.UNDECIDED, verdict.answer() == Answer.UNKNOWN ? 1 : 0);
-        playing.always(
+        sim.always(
                 "Linearizability",
                 verdict.answer() != Answer.NOT_LINEARIZABLE,
                 () -> "node " + verdict.key()
@@ -313,37 +267,10 @@ public final class ZooKeeperRun {
                         + verdict.event().getAsInt());
     }
 
-    // Results.
-
-    private MachineRun finished() {
-        return Objects.requireNonNull(finished, "the run has not finished");
-    }
-
-    /** Returns the first violation, or null. */
-    public @Nullable Violation violation() {
-        return Violation.firstOf(sim());
-    }
-
-    public Counts counts() {
-        return finished().counts();
-    }
-
-    /** Returns the known violations that occurred. */
-    public SortedMap<String, Long> situations() {
-        TreeMap<String, Long> situations = new TreeMap<>();
-        Simulator.of(sim()).checks().passedOver().forEach((text, times) -> situations.put("known: " + text, times));
-        return situations;
-    }
-
-    public SortedMap<String, Effect> effects() {
-        return sim().nemesis().effects();
-    }
-
-    public History history() {
-        return finished().history();
-    }
-
-    public Sim sim() {
-        return finished().sim();
+    /** Returns how often each known violation occurred in a finished run. */
+    public static SortedMap<String, Long> knownViolations(Sim sim) {
+        TreeMap<String, Long> known = new TreeMap<>();
+        Simulator.of(sim).checks().passedOver().forEach((text, times) -> known.put("known: " + text, times));
+        return known;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
+import dev.ariadne.scenarios.machines.MachineRun;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.sim.nemesis.Fault;
@@ -100,8 +101,8 @@ class ZooKeeperTest {
                         new TimedOperation(5_000_000_000L, "client=0 create a x"),
                         new TimedOperation(7_000_000_000L, "client=1 set a y"),
                         new TimedOperation(7_000_000_000L, "client=2 read a")));
-        ZooKeeperRun run = ZooKeeperRun.once(plan, new Trace(), Long.MAX_VALUE);
-        assertThat(run.violation()).isNull();
+        MachineRun run = ZooKeeperRun.once(plan, new Trace(), Long.MAX_VALUE);
+        assertThat(run.sim().violation()).isNull();
         assertThat(run.counts().get(Count.MESSAGES_CUT_OFF)).isPositive();
         assertThat(run.history().operations()).hasSizeGreaterThan(3);
     }
