@@ -107,6 +107,7 @@ final class UnsafeTypes {
     }
 
     /** Returns a number that is the same for equal keys, and not negative. Comparing other keys could run code of the program, so they all get 0. */
+    @SuppressWarnings("EnumOrdinal") // the hash code of a constant is an identity hash
     static int numberOfEntry(@Nullable Object key) {
         if (key instanceof Enum<?> constant) {
             return constant.ordinal();

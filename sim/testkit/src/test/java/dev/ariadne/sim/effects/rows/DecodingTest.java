@@ -94,7 +94,6 @@ class DecodingTest {
         }
     }
 
-    /** @param requests each is a method, a path below the operation's own, and a body */
     @Test
     void foreign_keys_with_several_columns_or_to_a_unique_column_link_rows() {
         Table purchase = Table.of("purchase", List.of(Map.of("tenant", 1, "id", 7), Map.of("tenant", 2, "id", 7)))
