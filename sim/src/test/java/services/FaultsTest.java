@@ -23,7 +23,6 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
-import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -126,17 +125,6 @@ class FaultsTest {
         Machine client = sim.client("client", () -> {});
         assertThatThrownBy(() -> sim.run(Faults.of(CRASH).on(client))).hasMessageContaining("only clients");
         sim.run();
-    }
-
-    @SimTest(seeds = 1)
-    void a_kind_that_fault_limits_skip_is_a_warning(Sim sim) {
-        sim.server("echo", Echo.class);
-        Simulator.of(sim).faults(FaultLimits.upTo(ofSeconds(1)));
-        assertThat(sim.warnings()).isEmpty();
-        Simulator.of(sim).faults(FaultLimits.upTo(ofSeconds(1)).only(CRASH, RESET));
-        assertThat(sim.warnings()).singleElement().asString().contains("RESET never occurs");
-        assertThat(Simulator.of(sim).faultCounts()).containsEntry("RESET", 0L);
-        sim.runFor(ofSeconds(1));
     }
 
     @SimTest(seeds = 3)

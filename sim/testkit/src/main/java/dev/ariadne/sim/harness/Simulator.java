@@ -26,6 +26,7 @@ import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.FaultLimits;
+import dev.ariadne.sim.nemesis.FaultMix;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Nemesis;
@@ -317,15 +318,16 @@ public final class Simulator {
     }
 
     /**
-     * Schedules random faults from now on for all processes, except machines that run test code. A requested kind that cannot occur is
-     * listed as not checked. Kinds that corrupt disks can destroy every copy of the data, unless the nemesis has an atlas.
+     * Schedules random faults from now on for all processes, except machines that run test code. Kinds that corrupt disks can destroy
+     * every copy of the data, unless the nemesis has an atlas.
      */
     public void faults(FaultLimits limits) {
         if (limits.inOrder()) {
             nemesis.usual(LinkQuality.GOOD.withOrder());
         }
         participants.startServers();
-        faults.scheduleGenerated(nemesis.generate(spec.faultSeed(), limits, machines != null, this::notChecked));
+        FaultLimits ofSeed = machines == null ? limits : limits.focused(spec.faultSeed());
+        faults(FaultMix.draw(spec.faultSeed(), supervisor.exposed(), ofSeed, world.now()));
     }
 
     /** Schedules faults, none of which may lie in the past. */

@@ -120,25 +120,10 @@ public record FaultLimits(
 
     /**
      * Returns the default limits, which include most of the kinds that do not corrupt disks. Each kind occurs every 0.2 to 5 s on average,
-     * a fault lasts at most 2 s, and clocks drift by at most 1 %. On machines, {@code Simulator.faults} adds
-     * the kinds of {@link #onMachines}.
+     * a fault lasts at most 2 s, and clocks drift by at most 1 %.
      */
     public static FaultLimits upTo(long untilNanos) {
         return new FaultLimits(USUAL, true, untilNanos, 200_000_000, 5_000_000_000L, 2_000_000_000, 10_000);
-    }
-
-    /** Returns whether the test has named its own kinds. */
-    boolean hasChosenKinds() {
-        return !kinds.equals(USUAL);
-    }
-
-    /** Adds wall clock changes, graceful stops, late starts and hangs to the default kinds. Limits with other kinds are returned unchanged. */
-    public FaultLimits onMachines() {
-        return kinds.equals(USUAL)
-                ? only(Stream.of(FaultKind.values())
-                        .filter(kind -> !kind.damages() && kind.compareTo(FaultKind.HANG) <= 0)
-                        .toArray(FaultKind[]::new))
-                : this;
     }
 
     /**

@@ -7,10 +7,7 @@ import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus.Internal;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the faults of a run from its seed. In a swarm, each run has only some of the kinds, each at a random rate, because a mix of
@@ -47,16 +44,6 @@ public final class FaultMix {
      * @throws IllegalArgumentException if the limits end before that time
      */
     public static List<TimedFault> draw(long seed, List<Integer> nodes, FaultLimits limits, long from) {
-        return draw(seed, nodes, limits, from, (kind, lines) -> {});
-    }
-
-    /** @param listener receives the plan lines of each generated fault */
-    static List<TimedFault> draw(
-            long seed,
-            List<Integer> nodes,
-            FaultLimits limits,
-            long from,
-            BiConsumer<FaultKind, List<TimedFault>> listener) {
         checkArgument(!nodes.isEmpty(), "there are no nodes");
         checkArgument(
                 from <= limits.untilNanos(),
@@ -67,38 +54,28 @@ public final class FaultMix {
         List<TimedFault> faults = new ArrayList<>();
         for (FaultKind kind : limits.kinds()) {
             String label = "mix." + kind.name();
-            mix.draw(kind, from == 0 ? Draws.of(seed, label) : Draws.of(seed, label, from), lines -> {
-                faults.addAll(lines);
-                listener.accept(kind, lines);
-            });
+            mix.addFaults(kind, from == 0 ? Draws.of(seed, label) : Draws.of(seed, label, from), faults);
         }
         faults.sort(Comparator.comparingLong(TimedFault::at));
         return faults;
     }
 
-    /** Returns why {@link #draw} skips a kind, or null if the kind can occur. */
-    static @Nullable String obstacle(FaultKind kind, List<Integer> nodes, FaultLimits limits, long from) {
-        if (nodes.size() < 2 && KindInfo.of(kind).need().includesLink()) {
-            return "it needs two nodes, and sim.faults exempts clients. sim.run(Faults.of(...)) includes their links.";
-        } else if (kind == FaultKind.ISOLATION && limits.targets().isEmpty()) {
-            return "it needs FaultLimits.withTargets.";
-        } else if (kind == FaultKind.LATE_START && from > 0) {
-            return "the nodes have already started.";
-        }
-        return null;
+    private boolean isImpossible(FaultKind kind) {
+        return (nodes.size() < 2 && KindInfo.of(kind).need().includesLink())
+                || (kind == FaultKind.ISOLATION && limits.targets().isEmpty())
+                || (kind == FaultKind.LATE_START && from > 0);
     }
 
-    private void draw(FaultKind kind, Draws draws, Consumer<List<TimedFault>> sink) {
-        boolean impossible = obstacle(kind, nodes, limits, from) != null;
+    private void addFaults(FaultKind kind, Draws draws, List<TimedFault> faults) {
         boolean leftOut = draws.nextBoolean() && limits.leavesOut();
-        if (impossible || leftOut) {
+        if (leftOut || isImpossible(kind)) {
             return;
         }
         if (kind == FaultKind.STOP) {
-            Absences.stops(nodes, limits, from, draws).forEach(stop -> sink.accept(List.of(stop)));
+            faults.addAll(Absences.stops(nodes, limits, from, draws));
             return;
         } else if (kind == FaultKind.LATE_START) {
-            sink.accept(Absences.lateStarts(nodes, limits, draws));
+            faults.addAll(Absences.lateStarts(nodes, limits, draws));
             return;
         }
         long interval = draws.nextLong(limits.intervalMinNanos(), limits.intervalMaxNanos() + 1);
@@ -106,7 +83,7 @@ public final class FaultMix {
                 at <= limits.untilNanos();
                 at += 1 + draws.nextLong(2 * interval)) {
             RandomFault random = new RandomFault(nodes, nodes, limits, OUTAGE_OCTAVES, at, draws);
-            sink.accept(FaultFamilies.of(kind).generateLines(kind, random));
+            faults.addAll(FaultFamilies.of(kind).generateLines(kind, random));
         }
     }
 }

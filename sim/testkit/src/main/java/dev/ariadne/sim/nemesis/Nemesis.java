@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +36,6 @@ public final class Nemesis {
     private final FaultHistory history = new FaultHistory();
     private final FaultCounts counts = new FaultCounts();
     private final RequestedDeployments deployments = new RequestedDeployments();
-
-    /** The requested kind of each fault that {@link #generate} has returned. */
-    private final Map<TimedFault, String> kinds = new LinkedHashMap<>();
 
     private final List<FaultCase> cases = new ArrayList<>();
 
@@ -90,32 +86,6 @@ public final class Nemesis {
     }
 
     /**
-     * Returns the seed's faults for all exposed processes from now on, without scheduling them.
-     *
-     * @param notChecked receives a message for each kind that the test has named and that cannot occur
-     */
-    @Internal
-    public List<TimedFault> generate(long seed, FaultLimits limits, boolean onMachines, Consumer<String> notChecked) {
-        FaultKind[] requested = FaultKind.requestedBy(limits.kinds()).toArray(FaultKind[]::new);
-        FaultLimits possible = onMachines ? limits.only(requested).onMachines() : limits.only(requested);
-        for (FaultKind kind : possible.kinds()) {
-            String obstacle = FaultMix.obstacle(kind, nodes(), limits, world.now());
-            if (obstacle == null || limits.hasChosenKinds()) {
-                counts.request(kind.name());
-            }
-            if (obstacle != null && limits.hasChosenKinds()) {
-                notChecked.accept("The fault kind " + kind + " never occurs in this test: " + obstacle);
-            }
-        }
-        return FaultMix.draw(
-                seed,
-                nodes(),
-                onMachines ? possible.focused(seed) : possible,
-                world.now(),
-                (kind, lines) -> kinds.put(FaultCounts.principal(kind.name(), lines), kind.name()));
-    }
-
-    /**
      * Schedules faults for existing processes, at the current time or later. Disk faults are declared at once, because a job can run ahead of
      * simulated time.
      */
@@ -126,7 +96,7 @@ public final class Nemesis {
                 throw new IllegalArgumentException("The line '" + FaultText.write(timed.fault())
                         + "' cannot be scheduled directly. Request it with sim.run(Faults...), or remove it.");
             }
-            schedule(kinds.remove(timed), timed);
+            schedule(null, timed);
         }
     }
 

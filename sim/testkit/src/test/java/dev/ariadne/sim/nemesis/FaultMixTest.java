@@ -53,8 +53,8 @@ class FaultMixTest {
 
     @Test
     void disk_corruption_is_off_by_default() {
-        assertThat(FaultLimits.upTo(1).onMachines().kinds())
-                .hasSize(29)
+        assertThat(FaultLimits.upTo(1).kinds())
+                .hasSize(25)
                 .doesNotContain(
                         FaultKind.BIT_ROT,
                         FaultKind.MISDIRECTION,
@@ -173,7 +173,7 @@ class FaultMixTest {
 
     @Test
     void some_seeds_use_few_kinds_and_some_use_only_graceful_stops() {
-        FaultLimits many = FaultLimits.upTo(LIMITS.untilNanos()).onMachines();
+        FaultLimits many = LIMITS;
         List<List<FaultKind>> kinds = new ArrayList<>();
         for (long seed = 0; seed < 100; seed++) {
             kinds.add(many.focused(seed).kinds());
