@@ -31,11 +31,6 @@ public record DiskRules(boolean journaled, long writebackNanos, boolean isShared
         checkArgument(writebackNanos > 0, "written back after %s ns", writebackNanos);
     }
 
-    /** Returns a copy of these rules in which syncing a file does not sync its name. POSIX guarantees no more than that. */
-    public DiskRules withoutJournal() {
-        return new DiskRules(false, writebackNanos, isShared);
-    }
-
     boolean writesBack() {
         return writebackNanos != Long.MAX_VALUE;
     }

@@ -435,9 +435,9 @@ public final class FileTree {
     }
 
     /** Returns the absolute path with all links resolved. */
-    public String realPath(String path, boolean follows) throws IOException {
+    public String realPath(String path) throws IOException {
         calls.metaCall("realpath", path);
-        Place place = find(path, follows);
+        Place place = find(path, true);
         existing(place, path);
         return place.path();
     }

@@ -11,14 +11,20 @@ import java.nio.channels.FileChannel;
 abstract class Content {
     final SimFiles files;
 
+    /** The path by which the file was opened. */
+    final String path;
+
     private long position;
 
-    Content(SimFiles files) {
+    Content(SimFiles files, String path) {
         this.files = files;
+        this.path = path;
     }
 
     /** Identifies the file. Two open files with equal keys share their locks. */
-    abstract Object key();
+    Object key() {
+        return path;
+    }
 
     /** Runs operations on this content, and returns when they have finished. */
     <T> T call(IoCall<T> call) throws IOException {

@@ -8,20 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A character device or a standard stream. It has no size, and its position is always zero. */
 final class DeviceContent extends Content {
-    private final String path;
     private final @Nullable Consumer<byte[]> source;
     private final OutputStream sink;
 
     DeviceContent(SimFiles files, String path, @Nullable Consumer<byte[]> source, OutputStream sink) {
-        super(files);
-        this.path = path;
+        super(files, path);
         this.source = source;
         this.sink = sink;
-    }
-
-    @Override
-    Object key() {
-        return path;
     }
 
     @Override

@@ -10,12 +10,8 @@ import java.nio.ByteBuffer;
 final class DiskContent extends Content {
     final DiskFile file;
 
-    /** The path by which the file was opened. */
-    final String path;
-
     DiskContent(SimFiles files, DiskFile file, String path) {
-        super(files);
-        this.path = path;
+        super(files, path);
         this.file = file;
     }
 

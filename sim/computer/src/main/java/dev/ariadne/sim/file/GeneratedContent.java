@@ -6,20 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The content of a virtual file, as it was when the file was opened. */
 final class GeneratedContent extends Content {
-    private final String path;
-
     /** Null for a directory. */
     private final byte @Nullable [] bytes;
 
     GeneratedContent(SimFiles files, String path, byte @Nullable [] bytes) {
-        super(files);
-        this.path = path;
+        super(files, path);
         this.bytes = bytes;
-    }
-
-    @Override
-    Object key() {
-        return path;
     }
 
     @Override

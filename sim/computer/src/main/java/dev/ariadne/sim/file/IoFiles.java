@@ -226,7 +226,7 @@ public final class IoFiles {
     private String canonical(Path path) throws IOException {
         Path parent = path.getParent();
         try {
-            return files.tree().realPath(path.toString(), true);
+            return files.tree().realPath(path.toString());
         } catch (FileSystemException e) {
             return parent == null
                     ? path.toString()

@@ -6,20 +6,13 @@ import java.nio.channels.FileChannel;
 
 /** The content of a real file, which is read outside the simulation. It shares its position with the real channel. */
 final class RealContent extends Content {
-    private final String path;
     private final FileChannel channel;
     private final boolean isDirectory;
 
     RealContent(SimFiles files, String path, FileChannel channel, boolean isDirectory) {
-        super(files);
-        this.path = path;
+        super(files, path);
         this.channel = channel;
         this.isDirectory = isDirectory;
-    }
-
-    @Override
-    Object key() {
-        return path;
     }
 
     @Override

@@ -92,12 +92,6 @@ public final class SimFiles {
      *     class path; these real files hide any files at the same paths on the disk
      */
     public SimFiles(
-            SimDisk disk, DiskAccess access, String workingDirectory, Draws names, Predicate<Path> readableOutside) {
-        this(disk, access, workingDirectory, names, readableOutside, ProcessServices.NONE, new SystemFiles(), true);
-    }
-
-    /** Creates the file state of a simulated process. */
-    public SimFiles(
             SimDisk disk,
             DiskAccess access,
             String workingDirectory,
@@ -343,7 +337,7 @@ public final class SimFiles {
             return follows ? MachinePaths.of(overlay.externalPath(text)) : absolute(text);
         }
         if (follows) {
-            return MachinePaths.of(call(() -> tree.realPath(text, true)));
+            return MachinePaths.of(call(() -> tree.realPath(text)));
         }
         Path result = MachinePaths.of("/");
         for (Path name : toAbsolutePath(path)) {

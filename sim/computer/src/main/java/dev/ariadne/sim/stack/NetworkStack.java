@@ -140,15 +140,6 @@ public final class NetworkStack implements Booted {
         return bind(0).connect(remote);
     }
 
-    /**
-     * Binds a UDP port on all addresses.
-     *
-     * @param port 0 for any free port
-     */
-    public UdpSocket bindUdp(int port) throws BindException {
-        return bindUdp(new Endpoint(IpAddress.ANY, port), SocketSettings.of(settings));
-    }
-
     /** Binds a UDP port on one address of this host, a wildcard, a multicast group or a broadcast address. */
     public UdpSocket bindUdp(Endpoint local, SocketSettings socket) throws BindException {
         checkBindable(local.address(), true);

@@ -35,10 +35,6 @@ public final class UdpSocket {
         this.binding = binding;
     }
 
-    public HostPort local() {
-        return stack.hostPort(localEndpoint());
-    }
-
     /** Returns the bound address and port. While the socket is connected, the source address replaces a wildcard. */
     public Endpoint localEndpoint() {
         IpAddress bound = binding.address;
@@ -47,18 +43,13 @@ public final class UdpSocket {
     }
 
     /** Accepts datagrams only from the given peer, and reports when its port is unreachable. Null disconnects the socket. */
-    public void connect(@Nullable HostPort to) {
-        connectTo(to == null ? null : stack.endpoint(to));
-    }
-
-    /** Like {@link #connect}, for a peer at a particular address. */
     public void connectTo(@Nullable Endpoint to) {
         peer = to;
         isUnreachable = false;
     }
 
-    public @Nullable HostPort peer() {
-        return peer == null ? null : stack.hostPort(peer);
+    boolean isConnected() {
+        return peer != null;
     }
 
     public void configure(SocketSettings settings) {
@@ -72,10 +63,6 @@ public final class UdpSocket {
 
     Memberships memberships() {
         return memberships;
-    }
-
-    public void send(HostPort to, byte[] data) throws IOException {
-        sendTo(stack.endpoint(to), data);
     }
 
     /** Sends a datagram to a unicast address, which {@link NetworkStack#checkRoute} must accept. */
@@ -172,7 +159,7 @@ public final class UdpSocket {
                 onChange.run();
             }
         } else if (received.isEmpty() || receivedBytes + data.length <= binding.settings.receiveBufferBytes()) {
-            received.add(new Datagram(stack.hostPort(from), from, data));
+            received.add(new Datagram(from, data));
             receivedBytes += data.length;
             onChange.run();
         }

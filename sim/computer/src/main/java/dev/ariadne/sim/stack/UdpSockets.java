@@ -35,7 +35,7 @@ final class UdpSockets {
     List<Endpoint> unconnected() {
         return sockets.values().stream()
                 .flatMap(List::stream)
-                .filter(socket -> socket.peer() == null)
+                .filter(socket -> !socket.isConnected())
                 .map(UdpSocket::localEndpoint)
                 .toList();
     }

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.world;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -23,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Chronicle {
-    private final int eventsMax;
+    /** Further events are only counted. */
+    private static final int EVENTS_MAX = 10_000_000;
+
     private final List<Event> events = new ArrayList<>();
 
     /** The number of the event that causes whatever is reported or scheduled now. It is zero at the start of the run. */
@@ -52,16 +52,6 @@ public final class Chronicle {
     final Set<List<Integer>> decodedServers = new LinkedHashSet<>();
 
     final List<Object> attachments = new ArrayList<>();
-
-    public Chronicle() {
-        this(10_000_000);
-    }
-
-    /** @param eventsMax the capacity; further events are only counted */
-    public Chronicle(int eventsMax) {
-        checkArgument(eventsMax > 0, "eventsMax must be positive, but is %s", eventsMax);
-        this.eventsMax = eventsMax;
-    }
 
     /** Returns whether an event changes the state of a process. */
     public static boolean isChange(Event event) {
@@ -100,7 +90,7 @@ public final class Chronicle {
     }
 
     void add(Activity activity) {
-        if (activities.size() < eventsMax) {
+        if (activities.size() < EVENTS_MAX) {
             activities.add(activity);
         }
         if (activityListener != null) {
@@ -170,7 +160,7 @@ public final class Chronicle {
     }
 
     private Event add(Event event) {
-        if (events.size() < eventsMax) {
+        if (events.size() < EVENTS_MAX) {
             events.add(event);
         }
         for (Consumer<Event> watcher : watchers) {

@@ -112,12 +112,8 @@ public final class Trace {
      *
      * @param from the number of the first reported record, counted from 1
      * @param to the number of the first record that is no longer reported
+     * @param isDetailed whether the trace {@linkplain #tellsDetails reports details}
      */
-    public static Trace excerpt(int every, long from, long to, Consumer<String> sink) {
-        return excerpt(every, from, to, false, sink);
-    }
-
-    /** @param isDetailed whether the trace {@linkplain #tellsDetails reports details} */
     public static Trace excerpt(int every, long from, long to, boolean isDetailed, Consumer<String> sink) {
         checkArgument(every > 0 && from <= to, "records from %s to %s, checkpoints every %s", from, to, every);
         return new Trace(sink, null, from - 1, to - 1, every, isDetailed);

@@ -77,7 +77,7 @@ class FileTreeTest {
         assertThatIOException().isThrownBy(() -> tree.rename("/a", "/a/c")).withMessageEndingWith("Invalid argument");
         tree.rename("/a", "/b/c");
         assertThat(text(disk, "/b/c/f")).isEqualTo("x");
-        assertThat(tree.realPath("/b/c/../c/f", true)).isEqualTo("/b/c/f");
+        assertThat(tree.realPath("/b/c/../c/f")).isEqualTo("/b/c/f");
         tree.createDirectory("/e", 0755);
         assertThatIOException().isThrownBy(() -> tree.rename("/e", "/b")).withMessageEndingWith("Directory not empty");
         assertThatIOException().isThrownBy(() -> tree.rename("/b/c/f", "/e")).withMessageEndingWith("Is a directory");
@@ -106,7 +106,7 @@ class FileTreeTest {
         tree.symlink("/l", "d");
         tree.symlink("/d/m", "../l/f");
         assertThat(text(disk, "/l/m")).isEqualTo("x");
-        assertThat(tree.realPath("/l/m", true)).isEqualTo("/d/f");
+        assertThat(tree.realPath("/l/m")).isEqualTo("/d/f");
         assertThat(tree.readLink("/l")).isEqualTo("d");
         assertThat(tree.attributes("/l", false).kind()).isEqualTo(Kind.SYMBOLIC_LINK);
         assertThat(tree.attributes("/l", true).kind()).isEqualTo(Kind.DIRECTORY);
@@ -176,7 +176,7 @@ class FileTreeTest {
         assertThat(text(worst, "/d/snapshot"))
                 .as("its name says nothing of its contents")
                 .isEmpty();
-        disk.follow(DiskRules.JOURNALED.withoutJournal());
+        disk.follow(new DiskRules(false, DiskRules.JOURNALED.writebackNanos(), true));
         create("/d/another", "").sync();
         assertThat(disk.durableAt(rig.now()).tree("/").list("/d")).doesNotContain("another");
     }

@@ -180,7 +180,7 @@ class LinuxFileSystemTest {
         SimDisk disk = new FileScript(DiskModel.XFS, 1).run("mkdir d").disk;
 
         assertThatIllegalStateException().isThrownBy(() -> disk.use(DiskModel.EXT4));
-        disk.follow(DiskRules.JOURNALED.withoutJournal());
+        disk.follow(new DiskRules(false, DiskRules.JOURNALED.writebackNanos(), true));
         assertThat(disk.model()).isEqualTo(DiskModel.STRICT);
     }
 }

@@ -23,7 +23,8 @@ class TraceTest {
         long hash = fill(new Trace(), 100).hash();
         assertThat(fill(new Trace(line -> {}), 100).hash()).isEqualTo(hash);
         assertThat(fill(Trace.withCheckpoints(7), 100).hash()).isEqualTo(hash);
-        assertThat(fill(Trace.excerpt(7, 20, 30, line -> {}), 100).hash()).isEqualTo(hash);
+        assertThat(fill(Trace.excerpt(7, 20, 30, false, line -> {}), 100).hash())
+                .isEqualTo(hash);
         assertThat(fill(new Trace(), 99).hash()).isNotEqualTo(hash);
     }
 
@@ -41,7 +42,7 @@ class TraceTest {
         List<Long> told = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         Trace[] trace = new Trace[1];
-        trace[0] = Trace.excerpt(10, 3, 6, line -> {
+        trace[0] = Trace.excerpt(10, 3, 6, false, line -> {
             told.add(trace[0].records());
             lines.add(line);
         });

@@ -72,7 +72,7 @@ class BatchTest {
                 1,
                 2,
                 3);
-        assertThat(report.checks().runs()).isEqualTo(3);
+        assertThat(report.seeds()).isEqualTo(3);
         assertThat(report.checks().runsByName()).containsAllEntriesOf(Map.of("never", 0L, "seed 2", 1L));
         assertThat(report.never()).contains("never").doesNotContain("seed 2");
     }

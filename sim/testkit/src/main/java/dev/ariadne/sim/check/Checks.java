@@ -4,7 +4,6 @@ import dev.ariadne.sim.process.NameCounts;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -22,17 +21,7 @@ public final class Checks {
     private final Consumer<String> onSometimes;
     private final NameCounts reached = new NameCounts();
 
-    /** @param clock supplies the simulated time of a violation, in nanoseconds */
-    public Checks(LongSupplier clock) {
-        this(clock, name -> {});
-    }
-
     /** @param onSometimes receives the name of a {@link #sometimes} check whenever its condition is true */
-    public Checks(LongSupplier clock, Consumer<String> onSometimes) {
-        this(new Alarms(clock, () -> false), onSometimes);
-    }
-
-    /** Creates checks that report their violations to the given alarms. */
     public Checks(Alarms alarms, Consumer<String> onSometimes) {
         this.alarms = alarms;
         this.onSometimes = onSometimes;

@@ -12,23 +12,10 @@ import java.util.TreeMap;
  */
 public final class Reached {
     private final TreeMap<String, Long> runsByName = new TreeMap<>();
-    private long runs;
 
     /** Adds one run. The map says how often the run reached each name. */
     public void add(Map<String, Long> times) {
-        runs++;
         times.forEach((name, count) -> runsByName.merge(name, count > 0 ? 1L : 0L, Long::sum));
-    }
-
-    /** Adds all runs of another batch. */
-    public void addAll(Reached other) {
-        runs += other.runs;
-        other.runsByName.forEach((name, count) -> runsByName.merge(name, count, Long::sum));
-    }
-
-    /** Returns the number of runs. */
-    public long runs() {
-        return runs;
     }
 
     /** Returns the number of runs that reached each name. The number is zero for a known name that no run reached. */

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.harness.DivergenceFinder.Runner;
 import dev.ariadne.sim.harness.Excerpt.Line;
-import dev.ariadne.sim.harness.Excerpt.Stretch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,20 +19,14 @@ public final class Parting {
 
     private Parting() {}
 
-    /** Runs the seed on one side of the comparison. */
-    @FunctionalInterface
-    public interface Side {
-        Excerpt play(Stretch stretch) throws IOException;
-    }
-
     /**
      * Describes where two runs begin to differ: their last common records, the next record of each, and the calls that led to it.
      *
      * @param guess the result of {@link Fingerprint#firstRecordOfDifference}
      * @return the lines of the description, or null if the runs no longer differ
      */
-    public static @Nullable List<String> find(long seed, long guess, Side left, Side right) throws IOException {
-        DivergenceFinder finder = new DivergenceFinder(left::play, right::play);
+    public static @Nullable List<String> find(long seed, long guess, Runner left, Runner right) throws IOException {
+        DivergenceFinder finder = new DivergenceFinder(left, right);
         Divergence records = finder.inRecords(guess, ATTEMPTS);
         if (records == null) {
             return null;

@@ -12,8 +12,6 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  */
 @Internal
 public record Effect(long planned, long begun, long felt, long spared) {
-    public static final Effect NONE = new Effect(0, 0, 0, 0);
-
     /** Returns the sum of these counts and the given counts, for example to total a batch of runs. */
     public Effect plus(Effect other) {
         return new Effect(planned + other.planned, begun + other.begun, felt + other.felt, spared + other.spared);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ChecksTest {
     private long now = 1_234_567_890;
-    private final Checks checks = new Checks(() -> now);
+    private final Checks checks = new Checks(new Alarms(() -> now, () -> false), name -> {});
 
     @Test
     void first_failed_check_is_the_violation() {
@@ -43,13 +43,10 @@ class ChecksTest {
 
     @Test
     void batch_counts_runs_and_lists_unreached_names() {
-        Reached one = new Reached();
-        one.add(Map.of("a", 5L, "b", 0L, "d", 0L));
-        Reached two = new Reached();
-        two.add(Map.of("a", 1L, "b", 0L, "c", 2L));
-        two.addAll(one);
-        assertThat(two.runs()).isEqualTo(2);
-        assertThat(two.runsByName()).isEqualTo(Map.of("a", 2L, "b", 0L, "c", 1L, "d", 0L));
-        assertThat(two.never()).containsExactly("b", "d");
+        Reached reached = new Reached();
+        reached.add(Map.of("a", 5L, "b", 0L, "d", 0L));
+        reached.add(Map.of("a", 1L, "b", 0L, "c", 2L));
+        assertThat(reached.runsByName()).isEqualTo(Map.of("a", 2L, "b", 0L, "c", 1L, "d", 0L));
+        assertThat(reached.never()).containsExactly("b", "d");
     }
 }

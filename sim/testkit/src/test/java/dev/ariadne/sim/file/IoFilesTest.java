@@ -48,8 +48,8 @@ class IoFilesTest {
             World world = new World(1);
             SimDisk disk = new SimDisk(world, 1, DiskTiming.SSD);
             SimFiles.prepare(disk, home.toString());
-            IoFiles simulated =
-                    new IoFiles(new SimFiles(disk, IoCall::run, home.toString(), world.draws("names"), path -> false));
+            IoFiles simulated = new IoFiles(
+                    UnsimulatedProcess.files(disk, IoCall::run, home.toString(), world.draws("names"), path -> false));
             Draws draws = Draws.of(seed, "script");
             List<String> story = new ArrayList<>();
             for (int step = 0; step < 60; step++) {

@@ -215,7 +215,7 @@ class SameAsRealTest {
         SimDisk disk = new SimDisk(world, 1, DiskTiming.SSD);
         disk.tellTime(() -> 1);
         SimFiles.prepare(disk, home.toString());
-        return new SimFiles(disk, IoCall::run, home.toString(), world.draws("names"), path -> false);
+        return UnsimulatedProcess.files(disk, IoCall::run, home.toString(), world.draws("names"), path -> false);
     }
 
     private record Named(String name, Call call) {}

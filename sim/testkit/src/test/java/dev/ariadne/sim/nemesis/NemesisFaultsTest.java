@@ -38,7 +38,7 @@ class NemesisFaultsTest {
     }
 
     private Effect effect(String kind) {
-        return cluster.nemesis.effects().getOrDefault(kind, Effect.NONE);
+        return cluster.nemesis.effects().getOrDefault(kind, new Effect(0, 0, 0, 0));
     }
 
     // The network.

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param text begins with the machine's name; further lines follow after line breaks
  */
-record Fact(Type type, long time, String text, List<Activity> activities) {
+record Fact(long time, String text, List<Activity> activities) {
     /** The types of facts, each with the number that fits on the console. */
     enum Type {
         EXCEPTION(3),

@@ -80,7 +80,6 @@ final class FactFinder {
                     new Occurrence(
                             time,
                             () -> new Fact(
-                                    key.type,
                                     time,
                                     (key.type == Fact.Type.METHOD ? "" : run.nameOf(machine) + " ") + predicate.get(),
                                     activities)),

@@ -145,8 +145,7 @@ public final class FaultEffects {
                     && seen.add(each.key() + begun)) {
                 perFault.add(begun);
                 String text = run.nameOf(each.machine) + " " + FactFinder.describe(each.thrown);
-                facts.add(new Fact(
-                        Fact.Type.EXCEPTION, each.thrown.time, text, FactFinder.activitiesOf(each.thrown, run)));
+                facts.add(new Fact(each.thrown.time, text, FactFinder.activitiesOf(each.thrown, run)));
             }
         }
         facts.removeIf(fact -> !Collections.disjoint(shown, fact.activities()));

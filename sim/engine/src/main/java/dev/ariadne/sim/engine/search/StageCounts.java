@@ -58,10 +58,6 @@ public final class StageCounts {
         }
     }
 
-    void planned(Trial trial) {
-        planned(trial, List.of());
-    }
-
     /** @param causes the trials of the run that has revealed the new trial */
     void planned(Trial trial, List<Trial> causes) {
         String parent = causes.stream()

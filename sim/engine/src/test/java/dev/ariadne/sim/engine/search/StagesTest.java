@@ -125,7 +125,7 @@ class StagesTest {
         second.missed(trials.get(0));
         SweepProgress third = new SweepProgress(second.text().lines().toList());
         StageCounts counts = new StageCounts(third);
-        trials.forEach(counts::planned);
+        trials.forEach(trial -> counts.planned(trial, List.of()));
 
         assertThat(order(threeSends(RESET, 0), third))
                 .containsExactly("1: reset at 3", "1: reset at 2", "1: reset at 1");
@@ -145,7 +145,7 @@ class StagesTest {
 
     private static StageCounts.StageReport firstStageAfter(SweepProgress progress) throws IOException {
         StageCounts counts = new StageCounts(progress);
-        trials(threeSends(RESET, 0), Round.FIRST).forEach(counts::planned);
+        trials(threeSends(RESET, 0), Round.FIRST).forEach(trial -> counts.planned(trial, List.of()));
         return counts.report(false).get(0);
     }
 
@@ -178,13 +178,13 @@ class StagesTest {
         List<Trial> trials = trials(threeSends(RESET, 0), Round.FIRST);
         SweepProgress first = SweepProgress.none();
         StageCounts earlier = new StageCounts(first);
-        earlier.planned(trials.get(0));
+        earlier.planned(trials.get(0), List.of());
         first.tried(trials.get(0), true);
         earlier.planned(trials.get(1), List.of(trials.get(0)));
         earlier.save();
         StageCounts later =
                 new StageCounts(new SweepProgress(first.text().lines().toList()));
-        later.planned(trials.get(0));
+        later.planned(trials.get(0), List.of());
 
         assertThat(later.leadsToOpenTrials(trials.get(0))).isTrue();
         assertThat(later.openTrials()).hasSize(1);

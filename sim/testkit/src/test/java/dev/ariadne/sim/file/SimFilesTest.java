@@ -51,7 +51,8 @@ class SimFilesTest {
         disk.follow(DiskRules.JOURNALED);
         SimFiles.prepare(disk, "/srv/app");
         disk.attach(cursor, world.draws("latency"));
-        files = new SimFiles(disk, this::call, "/srv/app", world.draws("names"), path -> path.startsWith("/proc"));
+        files = UnsimulatedProcess.files(
+                disk, this::call, "/srv/app", world.draws("names"), path -> path.startsWith("/proc"));
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
     }
 
@@ -96,7 +97,7 @@ class SimFilesTest {
         write(Path.of("new"), "new", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         long start = world.now();
         cursor.open(start, start);
-        SimFiles direct = new SimFiles(disk, IoCall::run, "/srv/app", world.draws("names"), path -> false);
+        SimFiles direct = UnsimulatedProcess.files(disk, IoCall::run, "/srv/app", world.draws("names"), path -> false);
         new Moves(direct).move("new", "f", StandardCopyOption.REPLACE_EXISTING);
         long end = cursor.close().end();
         SimDisk between = disk.fork();
