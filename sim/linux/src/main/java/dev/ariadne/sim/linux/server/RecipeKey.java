@@ -5,6 +5,7 @@ import dev.ariadne.sim.cache.Fingerprint;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.file.FileAccess;
 import dev.ariadne.sim.linux.host.NativeCode;
+import dev.ariadne.sim.world.World;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 final class RecipeKey {
     /** One class from each module that runs a recipe. */
     private static final List<Class<?>> SIMULATOR =
-            List.of(Fingerprint.class, Sim.class, NativeCode.class, RecipeKey.class);
+            List.of(Fingerprint.class, World.class, Sim.class, NativeCode.class, RecipeKey.class);
 
     /** The fingerprints of jars and of folders of classes. */
     private static final Map<Path, Long> knownCode = new ConcurrentHashMap<>();
