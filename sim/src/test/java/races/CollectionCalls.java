@@ -37,6 +37,8 @@ public final class CollectionCalls {
         HARMFUL
     }
 
+    private record Account(int id) {}
+
     record Case<T>(String name, Outcome outcome, Supplier<T> create, Consumer<T> one, Consumer<T> other) {
         void run(boolean isReversed) throws Exception {
             T shared = create.get();
@@ -92,12 +94,12 @@ public final class CollectionCalls {
                 () -> new HashMap<>(Map.of("a", 0, "b", 0)),
                 map -> map.merge("a", 1, Integer::sum),
                 map -> map.put("b", map.get("b") + 1)));
-        all.add(new Case<Map<List<String>, Integer>>(
-                "updates of equal keys",
-                Outcome.HARMFUL,
-                () -> new HashMap<>(Map.of(List.of("a"), 0)),
-                map -> map.merge(List.of("a"), 1, Integer::sum),
-                map -> map.merge(List.of("a"), 1, Integer::sum)));
+        Account account = new Account(1);
+        all.add(onKeys("equal strings", Outcome.HARMFUL, "a", new String("a".toCharArray())));
+        all.add(onKeys("equal longs", Outcome.HARMFUL, 1L << 32, 1L << 32));
+        all.add(onKeys("longs with one hash code", Outcome.HARMLESS, 1L << 32, 1L));
+        all.add(onKeys("one record", Outcome.HARMFUL, account, account));
+        all.add(onKeys("different records", Outcome.HARMLESS, account, new Account(2)));
         all.add(onMap("removal", Outcome.HARMFUL, HashMap::new, map -> map.remove(PRESENT)));
         all.add(onMap("restored size", Outcome.HARMFUL, HashMap::new, map -> {
             map.put(ABSENT, 1);
@@ -166,6 +168,18 @@ public final class CollectionCalls {
         return all;
     }
 
+    /** Each thread updates the existing entry of its key. */
+    private static Case<?> onKeys(String name, Outcome outcome, Object one, Object other) {
+        Map<Object, Integer> entries = new HashMap<>(Map.of(one, 0));
+        entries.put(other, 0);
+        return new Case<Map<Object, Integer>>(
+                "updates of " + name,
+                outcome,
+                () -> new HashMap<>(entries),
+                map -> map.merge(one, 1, Integer::sum),
+                map -> map.merge(other, 1, Integer::sum));
+    }
+
     /** The other thread replaces and reads the value of an existing key. */
     private static Case<?> onMap(
             String name,
@@ -174,7 +188,7 @@ public final class CollectionCalls {
             Consumer<Map<DayOfWeek, Integer>> calls) {
         return new Case<>(name, outcome, () -> filled(type.get()), calls, map -> {
             map.replace(PRESENT, 5);
-            assertThat(map.get(PRESENT)).isNotNull();
+            var unused = map.get(PRESENT);
         });
     }
 

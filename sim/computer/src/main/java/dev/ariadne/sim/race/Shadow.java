@@ -18,6 +18,9 @@ final class Shadow extends WeakReference<Object> {
     @Nullable
     ThreadClock creator;
 
+    /** Identifies the object within its table. */
+    int number;
+
     private @Nullable Variable[] table = NONE;
     private int size;
 

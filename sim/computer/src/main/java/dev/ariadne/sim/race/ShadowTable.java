@@ -51,7 +51,7 @@ final class ShadowTable {
             shadow = new Shadow(object);
             table[slotIn(table, object)] = shadow;
             size++;
-            created++;
+            shadow.number = ++created;
         }
         return shadow;
     }

@@ -181,7 +181,8 @@ public final class ThreadClock implements RaceHooks.Listener {
             return;
         }
         SiteState site = call.start.site();
-        Shadow.Variable entry = detector.shadows.variableOf(call.collection, UnsafeTypes.numberOfEntry(key));
+        Shadow.Variable entry =
+                detector.shadows.variableOf(call.collection, UnsafeTypes.numberOfEntry(key, detector.shadows));
         if (!site.writes) {
             lookedUp = entry;
             return;

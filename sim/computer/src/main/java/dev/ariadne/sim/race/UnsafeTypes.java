@@ -47,15 +47,8 @@ final class UnsafeTypes {
     private static final List<Class<?>> WITH_MOD_COUNT =
             List.of(AbstractList.class, TreeMap.class, IdentityHashMap.class, WeakHashMap.class);
 
-    private static final List<Class<?>> VALUES = List.of(
-            String.class,
-            Integer.class,
-            Long.class,
-            Short.class,
-            Byte.class,
-            Character.class,
-            Boolean.class,
-            UUID.class);
+    private static final List<Class<?>> VALUES =
+            List.of(String.class, Integer.class, Short.class, Byte.class, Character.class, Boolean.class, UUID.class);
 
     private static final Pattern ANONYMOUS = Pattern.compile(".*\\$\\d+");
 
@@ -106,13 +99,14 @@ final class UnsafeTypes {
         return call.called().startsWith("merge") || call.called().startsWith("compute");
     }
 
-    /** Returns a number that is the same for equal keys, and not negative. Comparing other keys could run code of the program, so they all get 0. */
-    @SuppressWarnings("EnumOrdinal") // the hash code of a constant is an identity hash
-    static int numberOfEntry(@Nullable Object key) {
-        if (key instanceof Enum<?> constant) {
-            return constant.ordinal();
+    /** Returns a number that is the same for equal keys, and not negative. Comparing other keys could run code of the program, so their identity counts. */
+    static int numberOfEntry(@Nullable Object key, ShadowTable shadows) {
+        if (key == null) {
+            return Integer.MAX_VALUE;
+        } else if (key instanceof Long number) {
+            return (int) ((number * 0x9E3779B97F4A7C15L) >>> 33); // the hash codes of packed pairs often collide
         }
-        return key != null && VALUES.contains(key.getClass()) ? key.hashCode() & Integer.MAX_VALUE : 0;
+        return VALUES.contains(key.getClass()) ? key.hashCode() & Integer.MAX_VALUE : shadows.of(key).number;
     }
 
     private static boolean isLruCache(@Nullable Object object) {
