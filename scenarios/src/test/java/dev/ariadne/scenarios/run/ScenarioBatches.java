@@ -12,11 +12,13 @@ import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.steps.StepScenario;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.batch.TestPart;
 import dev.ariadne.sim.engine.replay.TestParts;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
 import dev.ariadne.sim.engine.run.Statistics;
+import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
@@ -163,17 +165,28 @@ final class ScenarioBatches {
                 new OutputFolder(name, TARGET.resolve("failures").resolve(name), TOP),
                 new PrintWriter(System.out, true, Charset.defaultCharset()),
                 Duration.ofMinutes(3));
-        TestParts parts = new TestParts(wrapper.apply(runner), options, ScenarioBatches.class);
-        Stream<DynamicTest> runs = parts.list(() -> seeds, List.of())
-                .map(part -> DynamicTest.dynamicTest(part.name(), () -> {
-                    try {
-                        part.body().run();
-                    } catch (SeedBatch.NoSeedsException emptyShard) {
-                        throw new TestAbortedException(emptyShard.getMessage());
-                    }
-                    parts.statistics().ifPresentOrElse(totals -> check(scenario, totals), () -> plans++);
-                }));
-        return options.isReplay() ? runs : Stream.concat(planTests, runs);
+        Runner wrapped = wrapper.apply(runner);
+        OptionCheck.rejectOptionsWithoutTheirReplay(options);
+        if (options.isReplay()) {
+            return new TestParts(wrapped, options, ScenarioBatches.class)
+                    .list(() -> seeds, List.of())
+                    .map(part -> testOf(part, () -> plans++));
+        }
+        SeedBatch batch = new SeedBatch(wrapped, options, seeds);
+        wrapped.folder.clear();
+        Runnable checkTotals = () -> check(scenario, batch.outcome().statistics());
+        return Stream.concat(planTests, batch.parts().map(part -> testOf(part, checkTotals)));
+    }
+
+    private static DynamicTest testOf(TestPart part, Runnable ifPassed) {
+        return DynamicTest.dynamicTest(part.name(), () -> {
+            try {
+                part.body().run();
+            } catch (SeedBatch.NoSeedsException emptyShard) {
+                throw new TestAbortedException(emptyShard.getMessage());
+            }
+            ifPassed.run();
+        });
     }
 
     /** Returns a test for each regression plan. A replay with a trace and a page costs several times as much, so a failure only names that command. */

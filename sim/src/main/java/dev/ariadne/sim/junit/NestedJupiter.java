@@ -94,7 +94,7 @@ final class NestedJupiter {
                 .parentConfigurationParameters(new OuterParameters(test.context(), isOnMachine))
                 .build());
         SelectedTest selected = new SelectedTest(
-                JUPITER.getClass().getName(), id, test.type(), test.method().getName(), 1, id, 0, false);
+                JUPITER.getClass().getName(), id, test.type(), test.method().getName(), 1, id, 0, false, "");
         results = new Executions(List.of(selected), () -> 0, () -> false, current -> {});
         execution = results.of(selected);
     }

@@ -1,13 +1,13 @@
 package dev.ariadne.sim.junit;
 
+import static org.junit.platform.commons.support.ModifierSupport.isStatic;
+
 import com.google.common.reflect.TypeToken;
 import dev.ariadne.sim.harness.Sim;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
-import java.lang.reflect.Member;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -121,11 +121,6 @@ record TestShape(List<Class<?>> instanceTypes) {
         return needsOuterSetUp(node);
     }
 
-    /** Returns a class with all its superclasses and interfaces. */
-    private static Set<Class<?>> hierarchy(Class<?> type) {
-        return new LinkedHashSet<>(TypeToken.of(type).getTypes().rawTypes());
-    }
-
     /** Returns whether an element has a JUnit annotation with one of the given names, directly or through a composed annotation. */
     static boolean has(AnnotatedElement element, String... names) {
         return has(element, List.of(names), new LinkedHashSet<>());
@@ -170,8 +165,9 @@ record TestShape(List<Class<?>> instanceTypes) {
                 .isPresent();
     }
 
+    /** Returns the instance types with all their superclasses and interfaces. */
     private Stream<Class<?>> types() {
-        return instanceTypes.stream().flatMap(owner -> hierarchy(owner).stream());
+        return instanceTypes.stream().flatMap(owner -> TypeToken.of(owner).getTypes().rawTypes().stream());
     }
 
     private Stream<Field> fields() {
@@ -182,11 +178,7 @@ record TestShape(List<Class<?>> instanceTypes) {
         return types().flatMap(owner -> Stream.of(owner.getDeclaredMethods()));
     }
 
-    private static boolean isStatic(Member member) {
-        return Modifier.isStatic(member.getModifiers());
-    }
-
     private static boolean isInner(Class<?> type) {
-        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+        return type.isMemberClass() && !isStatic(type);
     }
 }

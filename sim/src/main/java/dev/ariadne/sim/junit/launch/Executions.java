@@ -183,10 +183,6 @@ public final class Executions implements TestExecutionListener {
         return List.copyOf(ended);
     }
 
-    public synchronized int endedCount() {
-        return ended.size();
-    }
-
     public synchronized List<SelectedTest> notEnded() {
         return tests.stream().filter(test -> !of(test).hasEnded).toList();
     }

@@ -30,19 +30,6 @@ public record SelectedTest(
         int position,
         boolean isMovable,
         String place) {
-    /** Creates a test whose ID is stable. */
-    public SelectedTest(
-            String engineClass,
-            String id,
-            Class<?> type,
-            String method,
-            int number,
-            String group,
-            int position,
-            boolean isMovable) {
-        this(engineClass, id, type, method, number, group, position, isMovable, "");
-    }
-
     /** Returns the name that reports and folders use. */
     public String name() {
         return ReplayLine.nameOf(type)

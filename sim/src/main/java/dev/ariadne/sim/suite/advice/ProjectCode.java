@@ -55,10 +55,6 @@ public final class ProjectCode {
                         .orElse(Owner.LIBRARY));
     }
 
-    boolean isMain(StackTraceElement frame) {
-        return ownerOf(frame) == Owner.MAIN;
-    }
-
     boolean isTest(StackTraceElement frame) {
         return ownerOf(frame) == Owner.TEST;
     }
@@ -67,7 +63,7 @@ public final class ProjectCode {
     public List<StackTraceElement> mainFrames(List<StackTraceElement> stack) {
         return stack.stream()
                 .takeWhile(frame -> !isTest(frame))
-                .filter(this::isMain)
+                .filter(frame -> ownerOf(frame) == Owner.MAIN)
                 .toList();
     }
 }

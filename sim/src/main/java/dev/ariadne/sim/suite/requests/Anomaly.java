@@ -35,7 +35,7 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
     public FindingId id() {
         return FindingId.of(
                 GenericCheck.WRONG_DATA.title + " " + subject.text(),
-                mismatch.difference().evidence());
+                mismatch.difference().evidence().text());
     }
 
     /**

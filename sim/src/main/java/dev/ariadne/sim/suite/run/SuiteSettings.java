@@ -94,12 +94,8 @@ public final class SuiteSettings {
         mode = Mode.of(plain);
         isReplay = plain.isReplay();
         OptionCheck.rejectOptionsWithoutTheirReplay(plain);
-        boolean shrinksBriefly = !isReplay
-                && mode != Mode.REPRODUCE
-                && plain.get(SimOption.SHRINK).isEmpty();
-        options = new Options(name -> shrinksBriefly && name.equals(SimOption.SHRINK.property)
-                ? Optional.of(USUAL_SHRINK_BUDGET)
-                : given.get(name));
+        boolean shrinksBriefly = !isReplay && mode != Mode.REPRODUCE;
+        options = shrinksBriefly ? plain.withDefault(SimOption.SHRINK, USUAL_SHRINK_BUDGET) : plain;
         boolean runsOnce = mode == Mode.FAST || mode == Mode.FAULTS || mode == Mode.REQUESTS;
         intensity = (runsOnce ? Intensity.CALM : Intensity.USUAL).with(options);
         conditions = (isReplay ? new Conditions(null, null, null) : conditionsOfBuild).with(options);

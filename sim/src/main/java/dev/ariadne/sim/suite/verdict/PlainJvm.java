@@ -142,7 +142,8 @@ final class PlainJvm {
         executions
                 .ended()
                 .forEach(execution -> results.put(execution.test.id(), new Result(Ending.FINISHED, execution, log)));
-        if (wasStoppedByDeadline || (lastKind == PlainJvmMain.Kind.RESTART && executions.endedCount() > 0)) {
+        if (wasStoppedByDeadline
+                || (lastKind == PlainJvmMain.Kind.RESTART && !executions.ended().isEmpty())) {
             return;
         }
         boolean isDone = lastKind == PlainJvmMain.Kind.DONE || lastKind == PlainJvmMain.Kind.RESTART;
@@ -185,7 +186,7 @@ final class PlainJvm {
                 Duration allowed =
                         lastKind == PlainJvmMain.Kind.DONE ? EXIT_TIME : hasStarted ? limit : limit.plus(START_TIME);
                 List<SelectedTest> running =
-                        executions.endedCount() == 0 ? tests.subList(0, 1) : executions.inProgress();
+                        executions.ended().isEmpty() ? tests.subList(0, 1) : executions.inProgress();
                 wasStoppedByDeadline = !hasExited && running.stream().allMatch(isLate);
                 if (hasExited || wasStoppedByDeadline || System.nanoTime() - lastProgress > allowed.toNanos()) {
                     return hasExited;

@@ -108,11 +108,7 @@ public class Agent {
 
     public static synchronized Rules rules() {
         install();
-        Rules rules = installed;
-        if (rules == null) {
-            throw new AssertionError("not installed");
-        }
-        return rules;
+        return Objects.requireNonNull(installed);
     }
 
     static synchronized RewriteCache cache() {

@@ -80,17 +80,11 @@ public class ProgramClasses {
         return (reader.getAccess() & Opcodes.ACC_SYNTHETIC) != 0 && Names.isOfLambda(reader.getClassName());
     }
 
-    /** Returns the class file from {@link #rewriteReusable}. */
-    public byte[] rewrite(byte[] file) {
-        return rewriteReusable(file).file();
-    }
-
-    /** Rewrites a class that refers only to the class path, so that each process can initialize it again. */
-    public RewrittenClass rewriteReusable(byte[] file) {
-        return rewriteReusable(file, false);
-    }
-
-    /** @param isUserCode whether the class reports its lines and exceptions to traced runs */
+    /**
+     * Rewrites a class that refers only to the class path, so that each process can initialize it again.
+     *
+     * @param isUserCode whether the class reports its lines and exceptions to traced runs
+     */
     public RewrittenClass rewriteReusable(byte[] file, boolean isUserCode) {
         return rewrite(file, isUserCode, readable -> {
             hierarchy.addIfUnknown(readable);
@@ -138,13 +132,6 @@ public class ProgramClasses {
                     result.shape(),
                     result.retainingBootstraps());
         });
-    }
-
-    /** Whether a class from the class path has static state that each process initializes. */
-    public boolean isInitialized(Class<?> type) {
-        return !type.isInterface()
-                && !type.isArray()
-                && hierarchy.isInitialized(type.getName().replace('.', '/'));
     }
 
     /** Returns the name of the class that stores the static fields of an interface, or null if the type needs no such class. */

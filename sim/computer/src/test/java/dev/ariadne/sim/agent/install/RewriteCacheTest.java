@@ -131,8 +131,8 @@ class RewriteCacheTest {
     }
 
     private List<Object> assertSameAsUncached(byte[] file, boolean swapsStatics) throws Exception {
-        RewrittenClass cached = rewriter(new RewriteCache(disk()), swapsStatics).rewriteReusable(file);
-        RewrittenClass direct = rewriter(RewriteCache.OFF, swapsStatics).rewriteReusable(file);
+        RewrittenClass cached = rewriter(new RewriteCache(disk()), swapsStatics).rewriteReusable(file, false);
+        RewrittenClass direct = rewriter(RewriteCache.OFF, swapsStatics).rewriteReusable(file, false);
         assertThat(code(cached.file())).isEqualTo(code(direct.file()));
         assertThat(cached.shape()).usingRecursiveComparison().isEqualTo(direct.shape());
         return code(cached.file());
@@ -173,7 +173,7 @@ class RewriteCacheTest {
             assertSameAsUncached(reader(1), false);
             assertSameAsUncached(reader(2), false);
             assertSameAsUncached(reader(2), true);
-            rewriter(new RewriteCache(disk()), true).observingAccesses().rewriteReusable(reader(2));
+            rewriter(new RewriteCache(disk()), true).observingAccesses().rewriteReusable(reader(2), false);
         }
 
         assertThat(entries()).isEqualTo(4);

@@ -93,15 +93,12 @@ public final class SeedBatch {
         seeds = selection.seeds();
     }
 
-    private int regressions() {
-        return selection.regressions().size();
-    }
-
     /** Returns the batch as a part of a test, followed by a part for each failure except the first. */
     public Stream<TestPart> parts() {
+        int regressions = selection.regressions().size();
         String name = (shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ")
                 + (seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds")
-                + (regressions() == 0 ? "" : ", " + regressions() + " of them regressions");
+                + (regressions == 0 ? "" : ", " + regressions + " of them regressions");
         // flatMap is lazy, so the caller requests the further failures only after it has run the batch's own part.
         return Stream.of(true, false)
                 .flatMap(first -> first ? Stream.of(new TestPart(name, this::check)) : furtherFailures());
@@ -122,11 +119,6 @@ public final class SeedBatch {
     /** Returns the findings that fail the test, the most serious first. Runs the batch first if it has not run. */
     public List<Finding> failures() {
         return outcome().failures();
-    }
-
-    /** Returns the totals of the runs, or nothing if the batch has not run. */
-    public synchronized Optional<Statistics> statistics() {
-        return Optional.ofNullable(outcome).map(BatchResults::statistics);
     }
 
     /** Returns the path of the page that shows the coverage, if the batch has recorded any. */

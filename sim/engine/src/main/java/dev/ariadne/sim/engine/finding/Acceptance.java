@@ -125,10 +125,6 @@ public final class Acceptance {
         return entriesFor(occurrence).limit(1).anyMatch(entry -> entry.has(qualifier));
     }
 
-    private boolean isListed(Occurrence occurrence, boolean followsFault) {
-        return decide(entriesFor(occurrence), followsFault, /* acceptsAll= */ false);
-    }
-
     /** Returns why the entry that names an occurrence does not accept it, or an empty string. */
     public String objectionTo(Occurrence occurrence) {
         if (!hasEntryFor(occurrence) || accepts(occurrence) || !isPossible(occurrence)) {
@@ -171,7 +167,8 @@ public final class Acceptance {
 
     /** Returns whether {@code -Dsim.accept} could save a finding only by writing a wildcard, which would also cover new bugs. */
     boolean needsWildcard(Finding accepted) {
-        return accepted.id.isWildcard() && !isListed(accepted.first, accepted.alwaysFollowsFault());
+        return accepted.id.isWildcard()
+                && !decide(entriesFor(accepted.first), accepted.alwaysFollowsFault(), /* acceptsAll= */ false);
     }
 
     /** Returns the line of the file that would accept a finding. */

@@ -30,7 +30,6 @@ import dev.ariadne.sim.engine.run.RunResult.Failed;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.SavedPlans;
-import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.FaultSelection;
 import dev.ariadne.sim.engine.settings.OptionCheck;
@@ -78,7 +77,6 @@ public final class TestParts {
     private final Diagnoser diagnoser;
 
     private final Acceptance acceptance;
-    private @Nullable SeedBatch batch;
 
     /** @param testClass the class next to which the test's resources are */
     public TestParts(Runner runner, Options options, Class<?> testClass) {
@@ -118,15 +116,10 @@ public final class TestParts {
             return Seeds.parse("-Dsim.seed", replayed, REPLAYED_MAX).stream()
                     .map(seed -> new TestPart("seed " + seed, () -> replaySeed(seed, faults)));
         }
-        batch = new SeedBatch(runner, options, settings.get());
+        SeedBatch batch = new SeedBatch(runner, options, settings.get());
         folder.clear();
         return Stream.concat(
                 plans.stream().map(name -> new TestPart("plan " + name, () -> replayResource(name))), batch.parts());
-    }
-
-    /** Returns the totals of the batch, or nothing if no batch has run. */
-    public Optional<Statistics> statistics() {
-        return batch == null ? Optional.empty() : batch.statistics();
     }
 
     /**

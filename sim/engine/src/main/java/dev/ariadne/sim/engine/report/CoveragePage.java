@@ -142,13 +142,13 @@ public final class CoveragePage {
         Report report = summary.report;
         CoveragePage page = new CoveragePage(report);
         page.body.append(effects.html());
-        page.addList(
+        page.body.append(list(
                 "<h2>Sweep</h2>\n",
                 progress.isEmpty()
                         ? List.of("The test requests no faults from sim.run, so it has no sweep.")
-                        : progress);
-        page.addList("<h2>Not checked</h2>\n", notChecked);
-        page.addList("<h2>Not covered</h2>\n", summary.gapLines());
+                        : progress));
+        page.body.append(list("<h2>Not checked</h2>\n", notChecked));
+        page.body.append(list("<h2>Not covered</h2>\n", summary.gapLines()));
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);
         page.files.forEach((file, lines) -> page.addFile(
                 sources.find(file.packageName(), file.name())
@@ -177,10 +177,6 @@ public final class CoveragePage {
                 + escape(verdict.reason) + "</p>\n" + (findings.isEmpty() ? "" : "<ul>\n" + findings + "</ul>\n")
                 + "</header>\n";
         return PAGE.formatted(escape(test), header + body, RowsHtml.style());
-    }
-
-    private void addList(String heading, List<String> items) {
-        body.append(list(heading, items));
     }
 
     /** Returns a heading, which is HTML, and a list of texts, or an empty string if there are no texts. */

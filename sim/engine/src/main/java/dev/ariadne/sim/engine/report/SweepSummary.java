@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.report;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.engine.search.OmittedSteps.Omitted;
 import dev.ariadne.sim.engine.search.OmittedSteps.Reason;
@@ -225,12 +226,8 @@ public final class SweepSummary {
         json.put(
                 "unexpiredTimeouts",
                 report.unexpiredTimeouts().stream()
-                        .map(timeout -> {
-                            Map<String, Object> entry = new LinkedHashMap<>();
-                            entry.put("line", Step.line(timeout.line()));
-                            entry.put("millis", timeout.nanos() / 1_000_000);
-                            return entry;
-                        })
+                        .map(timeout -> ImmutableMap.of(
+                                "line", Step.line(timeout.line()), "millis", timeout.nanos() / 1_000_000))
                         .toList());
         json.put(
                 "unusedHandlers",

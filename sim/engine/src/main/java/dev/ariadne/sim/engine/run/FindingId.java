@@ -35,9 +35,6 @@ import java.util.stream.Collectors;
 public record FindingId(String place, String evidence) implements Serializable {
     public static final Pattern FORMAT = Pattern.compile("[0-9a-f]{6}-(?:[0-9a-f]{4}|\\*)");
 
-    /** The knob with which a saved plan names the finding that it shows. */
-    public static final String KNOB = Knob.SAVED_FINDING.label;
-
     /** An alarm without a stack is located by this many words of its message. */
     private static final int OPENING_WORDS = 5;
 
@@ -49,10 +46,6 @@ public record FindingId(String place, String evidence) implements Serializable {
     }
 
     /** Returns the ID of a finding that belongs to no statement of a test. The subject takes the place of that statement. */
-    public static FindingId of(String subject, Evidence evidence) {
-        return of(subject, evidence.text());
-    }
-
     public static FindingId of(String subject, String evidence) {
         return new FindingId(hash(subject, 6), hash(evidence, 4));
     }
@@ -90,7 +83,7 @@ public record FindingId(String place, String evidence) implements Serializable {
 
     /** Returns nothing for a plan that was written by hand, or by a version before 0.6.0. */
     public static Optional<FindingId> of(Plan plan) {
-        return parse(plan.knobs().getOrDefault(KNOB, ""));
+        return parse(plan.knob(Knob.SAVED_FINDING));
     }
 
     public static Optional<FindingId> parse(String text) {

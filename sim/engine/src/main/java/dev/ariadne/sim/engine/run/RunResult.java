@@ -8,7 +8,6 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Costs;
-import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.RunSpec;
@@ -65,10 +64,6 @@ public sealed interface RunResult {
             return schedule.switches().stream()
                     .filter(hold -> schedule.isStall(hold.nanos()))
                     .count();
-        }
-
-        default List<DiskCallLog.Call> diskCalls() {
-            return sim().nemesis().diskCalls().calls();
         }
 
         /** Returns the approximate cost of each event of this run, relative to an event of a {@code Host} program. */

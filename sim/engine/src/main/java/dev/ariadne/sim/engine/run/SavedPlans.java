@@ -57,7 +57,7 @@ public final class SavedPlans {
             knobs.put(Knob.SAVED_UNUSED.label, unused.isEmpty() ? "none" : String.join(",", unused));
         }
         if (run instanceof Failed failed) {
-            knobs.put(FindingId.KNOB, FindingId.of(failed.failure()).toString());
+            knobs.put(Knob.SAVED_FINDING.label, FindingId.of(failed.failure()).toString());
         }
         return Simulator.of(sim).plan().withKnobs(knobs);
     }

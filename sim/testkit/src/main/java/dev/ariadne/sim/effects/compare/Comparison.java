@@ -24,26 +24,19 @@ import java.util.Set;
 public final class Comparison {
     private final Specification specification;
     private final Disturbance disturbance;
-    private final CommonData commonData;
     private final RowDetails details;
-    private final RowFindings findings;
 
     final Snapshot snapshot;
 
-    // The results, which RowFindings and Excuses describe
-    final List<Mismatch> mismatches;
-    final List<Deviation> deviations;
-    final Set<Operation> suspects;
+    // The results
+    final RowFindings findings;
     final Excuses excuses;
+    final CommonData commonData;
 
-    /** The changes of the shared rows together with the rows without an owner, and the part of that data that no operation explains. */
-    final Counts common;
-
+    /** The part of the common data that no operation explains. That data is the changes of the shared rows together with the rows without an owner. */
     public final Counts excess;
 
-    /** The bookkeeping in the common data, and the part of it that no operation explains. */
-    final Counts bookkeeping;
-
+    /** The part of the bookkeeping in the common data that no operation explains. */
     public final Counts excessOfBookkeeping;
 
     /** The parts of both excesses that are failures. */
@@ -63,11 +56,6 @@ public final class Comparison {
         excuses = new Excuses(specification, snapshot);
         details = new RowDetails(specification, snapshot, disturbance, findings, excuses);
         commonData = new CommonData(specification, operations.size(), snapshot, earlier, disturbance, findings);
-        mismatches = findings.mismatches;
-        deviations = findings.deviations;
-        suspects = findings.suspects;
-        common = commonData.common;
-        bookkeeping = commonData.bookkeeping;
         operations.forEach(this::compare);
         CommonData.Excess unexplained = commonData.compare(operations, excuses);
         excess = unexplained.ofCommon();

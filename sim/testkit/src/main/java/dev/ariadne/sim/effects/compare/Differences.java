@@ -49,7 +49,7 @@ final class Differences {
     }
 
     List<Difference> all() {
-        Stream<Case> ofOwners = comparison.mismatches.stream()
+        Stream<Case> ofOwners = comparison.findings.mismatches.stream()
                 .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), "", each.former()));
         Stream<Case> ofCommon = Stream.of(
                         comparison.wrongCommon.filter(Row::isWhole),
@@ -106,7 +106,8 @@ final class Differences {
     }
 
     private Case caseOf(Counts excess) {
-        Counts actual = comparison.common.plus(comparison.bookkeeping.filter(Row::isNumber));
+        CommonData data = comparison.commonData;
+        Counts actual = data.common.plus(data.bookkeeping.filter(Row::isNumber));
         RowDiff diff = new RowDiff(actual.minus(excess), actual);
         if (excess.rows().noneMatch(Row::isWhole)) {
             return caseOf(null, diff, "All operations share these rows. The table shows their total change.", null);
@@ -117,7 +118,7 @@ final class Differences {
                 .filter(row -> {
                     Row masked = specification.masks.apply(comparison.snapshot.rename(row));
                     return excess.get(masked).signum() > 0
-                            && excess.get(masked).compareTo(comparison.common.get(masked)) == 0;
+                            && excess.get(masked).compareTo(data.common.get(masked)) == 0;
                 })
                 .flatMap(row -> row.links.values().stream())
                 .collect(Collectors.toSet());

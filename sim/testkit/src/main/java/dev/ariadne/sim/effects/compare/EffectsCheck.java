@@ -146,7 +146,8 @@ public final class EffectsCheck {
 
         Comparison comparison = awaitCleanData(operations, limit.minus(waited));
         // A lease may have blocked the earlier retries, and the loser of a race has had none.
-        Stream<Operation> suspects = comparison.excess.isEmpty() ? comparison.suspects.stream() : operations.stream();
+        Stream<Operation> suspects =
+                comparison.excess.isEmpty() ? comparison.findings.suspects.stream() : operations.stream();
         if (retry(suspects)) {
             comparison = awaitCleanData(
                     operations,
@@ -238,8 +239,8 @@ public final class EffectsCheck {
             List<Operation> operations,
             List<Difference> ofFurtherDatabases) {
         ClientView.Mismatches ofResponses = clientView.compare(
-                Stream.concat(ofLoad.stream(), priming.stream()).toList(), comparison.deviations);
-        Visibility visibility = new Visibility(comparison.deviations, ofResponses.ofDeviations, clientView);
+                Stream.concat(ofLoad.stream(), priming.stream()).toList(), comparison.findings.deviations);
+        Visibility visibility = new Visibility(comparison.findings.deviations, ofResponses.ofDeviations, clientView);
         Differences ofRows = new Differences(specification, comparison, operations);
         List<Difference> differences = new ArrayList<>(ofRows.all());
         differences.addAll(ClientMismatch.describe(ofResponses.wrong.stream(), specification.settings.requests()));

@@ -61,7 +61,7 @@ public final class DiskCallCrashes implements Scheduler.Source {
         if (!run.hasPassed() && !isAccepted.test(run)) {
             return;
         }
-        List<DiskCallLog.Call> all = run.asEnded().diskCalls();
+        List<DiskCallLog.Call> all = run.asEnded().sim().nemesis().diskCalls().calls();
         if (all.isEmpty()) {
             throw new BadSettingException(option + ": no server used its disk while faults were allowed in seed "
                     + run.plan().seed()
