@@ -78,18 +78,6 @@ public record FaultLimits(
                 false);
     }
 
-    /** Creates limits without targets. */
-    public FaultLimits(
-            List<FaultKind> kinds,
-            boolean leavesOut,
-            long untilNanos,
-            long intervalMinNanos,
-            long intervalMaxNanos,
-            long outageMaxNanos,
-            long driftMaxPpm) {
-        this(kinds, leavesOut, untilNanos, intervalMinNanos, intervalMaxNanos, outageMaxNanos, driftMaxPpm, List.of());
-    }
-
     /** Returns a copy with the given roles as targets. */
     public FaultLimits withTargets(List<String> words) {
         return new FaultLimits(
@@ -123,7 +111,7 @@ public record FaultLimits(
      * a fault lasts at most 2 s, and clocks drift by at most 1 %.
      */
     public static FaultLimits upTo(long untilNanos) {
-        return new FaultLimits(USUAL, true, untilNanos, 200_000_000, 5_000_000_000L, 2_000_000_000, 10_000);
+        return new FaultLimits(USUAL, true, untilNanos, 200_000_000, 5_000_000_000L, 2_000_000_000, 10_000, List.of());
     }
 
     /**
