@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A line of the user's code. Rewritten code refers to a line by its {@link #index}, which differs between JVMs. */
 public final class SourceLine {
-
     private static final Map<String, SourceLine> KNOWN = new HashMap<>();
     private static final Map<String, Integer> CLAUSES = new HashMap<>();
     private static final Map<Integer, String> CAUGHT_TYPES = new HashMap<>();

@@ -225,7 +225,6 @@ final class DiskCalls {
 
     /** Truncates a file that is already empty. Linux treats that as a modification. */
     void truncatedEmpty(SimFile file, long start, long end) {
-
         touch(file, end);
         watches.modified(file);
 

@@ -399,7 +399,6 @@ final class MachineProcess extends JdkState implements Booted {
 
     @Override
     public void captured(SimThread thread, Throwable thrown) {
-
         Throwable assertion = Failures.assertion(thrown);
         if (assertion != null && body.failsRun(assertion, false)) {
             listener.captured(assertion);

@@ -136,7 +136,6 @@ final class Server {
 
     /** Returns whether the server's first process exited before it was ready. Readiness is polled only while the test waits for it. */
     private boolean endedFirstStart(MachineProcess process) {
-
         // Tests also use a server without readiness conditions to run a program to its end.
         boolean hasFinished = conditions.isEmpty() && process.exitStatus().orElse(1) == 0;
         return machine.incarnation() == firstIncarnation

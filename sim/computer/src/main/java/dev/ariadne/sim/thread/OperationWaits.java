@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the operation of one thread, and reports the waits inside it. A traced run also records the span of each outermost operation. */
 public final class OperationWaits {
-
     private final SimThread thread;
 
     /** The number of operations in progress, which can be nested. */
@@ -56,7 +55,6 @@ public final class OperationWaits {
 
     /** @param timeout {@link Long#MAX_VALUE} for none */
     void waited(long timeout, long nanos) {
-
         // Concurrently.run waits without a timeout, but its tasks may all have one.
         long untimed = timeout == Long.MAX_VALUE ? Math.min(nanos, thread.awaitedTasks.longestUntimedNanos()) : 0;
         longestUntimedNanos = Math.max(longestUntimedNanos, untimed);

@@ -29,7 +29,6 @@ public record Activity(
         long position,
         long bytes,
         String text) {
-
     /** A healthy disk or network responds much sooner than this. */
     public static final long LONG_WAIT_NANOS = 50_000_000;
 

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Checks {
-
     private final Alarms alarms;
     private final Consumer<String> onSometimes;
     private final NameCounts reached = new NameCounts();

@@ -240,7 +240,6 @@ public final class Simulator {
     }
 
     private Sim play(Simulation simulation) {
-
         boolean hasFailedItself = false;
         try {
             simulation.run(sim);

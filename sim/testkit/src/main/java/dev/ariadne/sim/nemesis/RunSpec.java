@@ -456,7 +456,6 @@ public record RunSpec(Plan given, Branch branch) {
      * @throws IllegalArgumentException if the plan has another value
      */
     public boolean isOn(Knob knob) {
-
         boolean byDefault = switch (knob.byDefault) {
             case ODD_SEEDS -> seed() % 2 != 0;
             case EVERY_SIXTEENTH_SEED -> Math.floorMod(seed(), 16) == 5;

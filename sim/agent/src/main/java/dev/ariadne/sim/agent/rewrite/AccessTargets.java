@@ -14,7 +14,6 @@ import org.objectweb.asm.Type;
  * accessed part of the object, such as a field or an array element. The emitted code leaves the operand stack unchanged.
  */
 final class AccessTargets {
-
     private static final String VAR_HANDLE = "java/lang/invoke/VarHandle";
     private static final Set<String> MUTABLE_IN_JAVA_LANG =
             Set.of("java/lang/Thread", "java/lang/StringBuffer", VAR_HANDLE);

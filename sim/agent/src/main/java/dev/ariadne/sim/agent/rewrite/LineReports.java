@@ -17,7 +17,6 @@ import org.objectweb.asm.Opcodes;
  * {@linkplain CollectionReports collections in its fields}. Most runs ignore the lines. The reports are not scheduling points.
  */
 final class LineReports extends MethodVisitor {
-
     private final ProgramMethod method;
     private final String className;
     private final String name;

@@ -59,7 +59,6 @@ final class MySqlStore implements DataStore {
     private List<SqlTable> catalog = List.of();
 
     MySqlStore(Console console, Machine server, Login login) {
-
         this.console = console;
         this.server = server;
         this.login = login;
@@ -67,7 +66,6 @@ final class MySqlStore implements DataStore {
 
     @Override
     public List<Table> tables() {
-
         List<Response> results = console.call(
                 "the query of all tables on " + server.name(),
                 () -> QueryClient.inSession(server.name(), login, this::read));

@@ -26,13 +26,11 @@ final class PostgresStore implements DataStore {
     private String version = "";
 
     PostgresStore(Supplier<Server> primary) {
-
         this.primary = primary;
     }
 
     @Override
     public List<Table> tables() {
-
         if (first == null) {
             first = new DatabaseReader(sql -> primary.get().query(sql), "");
         }

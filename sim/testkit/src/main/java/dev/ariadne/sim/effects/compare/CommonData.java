@@ -99,7 +99,6 @@ final class CommonData {
 
     /** Returns the wrong part of the excess. A fault may add to the data that no request changes. */
     private Counts classifyExcess(Counts excess) {
-
         Set<String> incomplete = excess.times(-1).positive().places();
         Counts added = excess.filter(row -> disturbance != Disturbance.NONE
                 && !incomplete.contains(row.place())

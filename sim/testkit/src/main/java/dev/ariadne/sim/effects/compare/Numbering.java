@@ -28,7 +28,6 @@ final class Numbering {
 
     /** A cell that contains a number. */
     record Entry(Column column, String value) {
-
         /** Returns each group of digits, because any of them may be the counter. */
         private List<Counter> counters() {
             return NUMBER.matcher(value)
@@ -43,7 +42,6 @@ final class Numbering {
 
     /** A number with the text around it. */
     private record Counter(String prefix, long number, String suffix) {
-
         Counter next() {
             return new Counter(prefix, number + 1, suffix);
         }

@@ -56,7 +56,6 @@ public final class Aftermath implements LoadCheck {
 
     /** The size of one collection in one process. */
     private static final class History {
-
         Usage peak;
         int rises;
 
@@ -166,7 +165,6 @@ public final class Aftermath implements LoadCheck {
         if (harness.reference().isBeingMeasured()) {
             measure();
         } else {
-
             for (Machine machine : harness.machines()) {
                 candidates(machine)
                         .filter(this::isSurplus)

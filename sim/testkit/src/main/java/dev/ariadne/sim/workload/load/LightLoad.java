@@ -57,7 +57,6 @@ final class LightLoad implements Pace {
 
     @Override
     public void awaitTurn(Load.Worker worker) {
-
         int pair = SimThread.simulate(() -> load.workers.indexOf(worker)) / 2;
         long period = period();
         long atLeast = load.intervalOf(worker) - load.settings().interval().toNanos();

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds lost updates: a client reads a row, another transaction changes the row and commits, and the first client overwrites that change. */
 final class LostUpdates implements CauseFinder {
-
     /** The read of a lost update is searched for among this many statements before the write. */
     private static final int DISTANCE_MAX = 2_000;
 
