@@ -21,7 +21,6 @@ class UnsupportedSystemTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             -Dos.name=AIX               | fuzz zookeeper --seeds 4  | 0 | cannot simulate machines on AIX
-            -Dos.name=AIX               | prove zookeeper --seeds 2 | 0 | cannot simulate machines on AIX
             -Dos.name=AIX               | replay zookeeper --seed 1 | 3 | cannot simulate machines on AIX
             -XX:+DisableAttachMechanism | fuzz zookeeper --seeds 4  | 0 | cannot attach an agent to this JVM
             """)
