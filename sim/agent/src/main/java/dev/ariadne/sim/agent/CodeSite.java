@@ -30,6 +30,8 @@ public final class CodeSite {
         BIND,
         /** The step before a call at this site connects a socket. */
         CONNECT,
+        /** The step after a thread has claimed a class, and before it runs the static initializers. */
+        INITIALIZE,
     }
 
     /** The end of the name of an access site. */
@@ -94,8 +96,14 @@ public final class CodeSite {
                 "");
     }
 
+    /** Returns the site at which a source line initializes a class. One line can initialize several classes. */
+    public static CodeSite initializing(StackTraceElement line, String className) {
+        String type = className.substring(className.lastIndexOf('.') + 1);
+        return of(nameOf(line) + "~initialize-" + type.replace(' ', '_'), line, Kind.INITIALIZE, type, "");
+    }
+
     public boolean isStep() {
-        return kind == Kind.START || kind == Kind.BIND || kind == Kind.CONNECT;
+        return kind == Kind.START || kind == Kind.BIND || kind == Kind.CONNECT || kind == Kind.INITIALIZE;
     }
 
     /** Returns whether this site is an access without a switch point. Only observed code has such sites, and only a plan or a search for data races can hold a thread there. */
@@ -177,6 +185,7 @@ public final class CodeSite {
             case START -> "starts running";
             case BIND -> "binds a socket";
             case CONNECT -> "connects a socket";
+            case INITIALIZE -> "initializes " + subject;
             case CALL, QUERY -> subject.isEmpty() ? "runs generated code" : "calls " + subject + "." + method;
         };
     }

@@ -179,6 +179,9 @@ final class Initializers {
             if (thread != null) {
                 thread.countInitializer();
                 RaceHooks.report(RaceHooks.Event.BEGIN_INITIALIZER, type);
+                if (!isInspected) {
+                    passSwitchPoint(thread, type);
+                }
             }
             return true;
         }
@@ -189,6 +192,14 @@ final class Initializers {
             entry.swapIn(copy);
         }
         return false;
+    }
+
+    private void passSwitchPoint(SimThread thread, Class<?> type) {
+        try {
+            thread.beforeInitializer(type);
+        } catch (Gone killed) {
+            ended(type, killed); // releases the class, and rethrows the error
+        }
     }
 
     /** See {@link dev.ariadne.sim.hook.classes.ProgramLoader#ended}. */

@@ -14,6 +14,7 @@ import dev.ariadne.sim.schedule.StepVisits;
 import dev.ariadne.sim.schedule.Thresholds;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -116,6 +117,28 @@ public final class SimThread extends ProcessGuest {
     public void countInitializer() {
         threads.sites.countInitializer();
         threads.relay.reportInitializers(++threads.initializers);
+    }
+
+    /**
+     * Passes the switch point at the start of the static initializer of one of the user's classes. Another thread can then claim a class that this
+     * initializer needs. Classes of libraries have no such point, because a framework initializes thousands of them.
+     */
+    public void beforeInitializer(Class<?> type) {
+        if (!threads.isAnyReady() || !threads.schedule.isOwn(type.getName())) {
+            return;
+        }
+        int before = site;
+        site = simulate(() -> initializingSite(type.getName()).index());
+        point();
+        site = before;
+    }
+
+    private static CodeSite initializingSite(String className) {
+        StackTraceElement line = Arrays.stream(Stacks.ofCurrentThread())
+                .filter(frame -> Stacks.isOfProgram(frame) && frame.getLineNumber() >= 0)
+                .findFirst()
+                .orElse(new StackTraceElement(className, "<clinit>", null, -1));
+        return CodeSite.initializing(line, className);
     }
 
     public FrozenTime frozenTime() {

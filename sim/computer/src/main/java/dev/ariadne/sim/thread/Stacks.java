@@ -1,6 +1,7 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.classes.ClassShape;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -43,14 +44,22 @@ public final class Stacks {
     static StackTraceElement[] plain(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .filter(frame -> !frame.getClassName().startsWith("dev.ariadne.sim.")
-                        && !frame.getMethodName().startsWith("$ariadne$"))
+                        && (!isGenerated(frame) || frame.getLineNumber() >= 0))
                 .map(Stacks::withStableName)
                 .toArray(StackTraceElement[]::new);
     }
 
-    /** The stack of another thread can have hidden classes, such as those of lambdas. Their names end with numbers that differ between JVMs. */
+    /** The only generated methods with source lines are those that hold the code of static initializers. */
+    private static boolean isGenerated(StackTraceElement frame) {
+        return frame.getMethodName().startsWith(ClassShape.GENERATED);
+    }
+
+    /**
+     * Gives a static initializer its usual name. The stack of another thread can also have hidden classes, such as those of lambdas. Their names end
+     * with numbers that differ between JVMs.
+     */
     private static StackTraceElement withStableName(StackTraceElement frame) {
-        if (frame.getClassName().indexOf('/') < 0) {
+        if (frame.getClassName().indexOf('/') < 0 && !isGenerated(frame)) {
             return frame;
         }
         String name = frame.getClassName().replaceFirst("(\\$\\d+)?/.*", "");
@@ -59,7 +68,7 @@ public final class Stacks {
                 frame.getModuleName(),
                 null,
                 name,
-                frame.getMethodName(),
+                isGenerated(frame) ? "<clinit>" : frame.getMethodName(),
                 frame.getFileName(),
                 frame.getLineNumber());
     }
