@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli;
 
+import com.google.common.io.Resources;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.kvstore.cli.UsageException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import picocli.CommandLine;
@@ -33,6 +35,8 @@ import picocli.CommandLine.Option;
             "Copies the project template to a directory, compiles it, and runs its @SimTest with JUnit. The server is"
                     + " an ordinary Java program that acknowledges a write without syncing it. You can edit the copy"
                     + " and run the command again. The command needs a JDK, and downloads nothing.",
+            "",
+            "The report and its page go to target/sim in the current directory, and not to the copy.",
             "",
             "Exit codes: 0 the test ran, whether or not it found a bug; 2 usage error, or the test could not run.",
             ""
@@ -89,7 +93,7 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
     /** Runs the test with the {@link ClassArchive}, or creates the archive for later tours. The launcher names its folder. */
     private int runWithArchive(Path classes, PrintWriter out) throws IOException, InterruptedException {
         String libraries = System.getProperty("java.class.path");
-        String classPath = classes + File.pathSeparator + libraries;
+        String classPath = classes + File.pathSeparator + TourProject.libraries();
         String archives = System.getProperty("ariadne.archives");
         if (archives == null) {
             return runTest(List.of("-cp", classPath), out);
@@ -141,14 +145,19 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
         }
     }
 
-    /** Writes a jar for {@code -javaagent}, which saves the process that would attach the agent. The agent's classes are on the class path. */
+    /** Writes a jar for {@code -javaagent}, which saves the process that would attach the agent. The agent's classes are on the class path.
+     * The jar also supplies {@link TourRunner}, whose folder is not among the {@linkplain TourProject#libraries libraries}. */
     private static Path agentJar() throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Premain-Class", AgentMain.class.getName());
         manifest.getMainAttributes().putValue("Can-Retransform-Classes", "true");
         Path jar = Files.createTempFile("ariadne-agent", ".jar");
-        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        String runner = TourRunner.class.getName().replace('.', '/') + ".class";
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+            out.putNextEntry(new JarEntry(runner));
+            Resources.copy(Resources.getResource(TourRunner.class, "/" + runner), out);
+        }
         return jar;
     }
 

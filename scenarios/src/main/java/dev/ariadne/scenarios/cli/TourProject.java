@@ -1,11 +1,13 @@
 package dev.ariadne.scenarios.cli;
 
+import com.google.common.base.Splitter;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.sim.harness.Sim;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -51,11 +54,21 @@ record TourProject(Path directory) {
         return directory.resolve("src/test/java/" + TEST_CLASS.replace('.', '/') + ".java");
     }
 
+    /** Returns this JVM's class path without the folders of other modules than the simulator and the checker. The simulator treats a folder as the project's own code. */
+    static String libraries() {
+        return Splitter.on(File.pathSeparator)
+                .splitToStream(System.getProperty("java.class.path"))
+                .filter(entry -> !Files.isDirectory(Path.of(entry))
+                        || Stream.of("sim", "checker")
+                                .anyMatch(name -> Files.isDirectory(Path.of(entry, "dev", "ariadne", name))))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
     /** Compiles all sources unless their classes are up to date, and returns the directory of the classes. */
     Path compile() throws IOException {
         Path classes = directory.resolve("target/tour-classes");
         Path stamp = classes.resolve("inputs.txt");
-        String libraries = System.getProperty("java.class.path");
+        String libraries = libraries();
         List<Path> sources = filesBelow(directory.resolve("src")).stream()
                 .filter(file -> file.toString().endsWith(".java"))
                 .toList();
@@ -75,7 +88,9 @@ record TourProject(Path directory) {
         ByteArrayOutputStream inputs = new ByteArrayOutputStream();
         inputs.write((Runtime.version() + " " + built + " " + libraries).getBytes(StandardCharsets.UTF_8));
         for (Path source : sources) {
-            inputs.write(("\n" + source + "\n").getBytes(StandardCharsets.UTF_8));
+            // A page omits a source that is newer than its class.
+            inputs.write(
+                    ("\n" + source + " " + Files.getLastModifiedTime(source) + "\n").getBytes(StandardCharsets.UTF_8));
             Files.copy(source, inputs);
         }
         return inputs.toByteArray();

@@ -83,6 +83,21 @@ final class Browser implements AutoCloseable {
         }
     }
 
+    /** Opens a file, and waits until a JavaScript condition holds. The timeout of the test ends that wait. */
+    static Browser open(Path directory, Path page, String isReady) throws Exception {
+        Browser browser =
+                new Browser(executable().orElseThrow(), directory, page.toUri().toString());
+        try {
+            while (!Boolean.TRUE.equals(browser.evaluate(isReady))) {
+                Thread.sleep(100);
+            }
+            return browser;
+        } catch (Exception | AssertionError e) {
+            browser.close();
+            throw e;
+        }
+    }
+
     private WebSocket connect(String debugger) throws Exception {
         HttpRequest open = HttpRequest.newBuilder(URI.create("http://" + debugger + "/json/new"))
                 .PUT(HttpRequest.BodyPublishers.noBody())

@@ -65,27 +65,51 @@ class FailurePageTest {
     }
 
     private Browser open(Page page) throws Exception {
-        Path file = folder.resolve("page.html");
-        Files.writeString(file, page.html());
-        Browser browser = new Browser(
-                Browser.executable().orElseThrow(),
+        return Browser.open(
                 folder.resolve("browser"),
-                file.toUri().toString());
-        try {
-            while (!isReady(browser)) {
-                Thread.sleep(100); // the timeout of the class ends this loop
-            }
-            return browser;
-        } catch (Exception | AssertionError e) {
-            browser.close();
-            throw e;
-        }
+                Files.writeString(folder.resolve("page.html"), page.html()),
+                "document.readyState === 'complete' && document.querySelectorAll('#states tr').length > 0 && !pending");
     }
 
-    private static boolean isReady(Browser browser) throws Exception {
-        return Boolean.TRUE.equals(
-                browser.evaluate(
-                        "document.readyState === 'complete' && document.querySelectorAll('#states tr').length > 0 && !pending"));
+    @Test
+    void page_of_a_passing_run_lists_every_fault_and_steps_through_the_run_in_order() throws Exception {
+        Chronicle chronicle = new Chronicle();
+        Run.of(Scenario.SWARM.plan(17), new Trace(chronicle));
+        long faults = chronicle.events().stream()
+                .filter(event -> event.is(EventKind.NEMESIS))
+                .count();
+
+        try (Browser browser = open(new Page("passed", "", chronicle))) {
+            browser.showOn(390, 800, false);
+            List<?> steps = (List<?>) browser.evaluate(
+                    "[...$('steps').children].map(step => step.querySelector('.at').nextSibling.textContent)");
+            assertThat(steps.stream()
+                            .filter(step -> step.toString().startsWith("FAULT "))
+                            .count())
+                    .isEqualTo(faults)
+                    .isGreaterThan(8);
+
+            browser.click("on");
+            browser.click("on");
+            assertThat(text(browser, "#step"))
+                    .startsWith("Step 2 of " + steps.size())
+                    .endsWith((String) steps.get(1));
+            assertThat(browser.evaluate("$('step').getBoundingClientRect().bottom < innerHeight"))
+                    .isEqualTo(true);
+            assertThat(browser.evaluate("axis.run.slice.map(i => axis.run.t[i])"))
+                    .asInstanceOf(list(Long.class))
+                    .isSorted();
+
+            // From an event that is not a step, the next step is the first one after it.
+            browser.evaluate(
+                    "select(charts[0], axis.run.order.findLast(i => axis.run.t[i] < axis.run.t[axis.run.slice[20]]"
+                            + " && !axis.run.sliceAt.has(i)))");
+            long before = (Long) browser.evaluate("chosen.time");
+            browser.click("on");
+            assertThat(text(browser, "#step")).startsWith("Step ");
+            assertThat((Long) browser.evaluate("chosen.time"))
+                    .isBetween(before, (Long) browser.evaluate("axis.run.t[axis.run.slice[20]]"));
+        }
     }
 
     @Test
@@ -272,7 +296,7 @@ class FailurePageTest {
         page.withReplay("mvn test '-Dtest=<T>'");
         page.withDebugCommands(activity -> "stop at " + activity.number(), "stop at the failure");
         List<String> lines = List.of("class Ledger {", "  List<b> debits;", "}");
-        page.withSources((packageName, file) -> Optional.of(new SourceFile(file, lines)), List.of());
+        page.withSources((className, file) -> Optional.of(new SourceFile(file, lines)), List.of());
         page.beside("failing", "passing", programRun(false));
         try (Browser browser = open(page)) {
             assertThat(text(browser, "#replay code")).isEqualTo("mvn test '-Dtest=<T>'");

@@ -53,7 +53,7 @@ public final class CodeLocation {
     }
 
     /** Returns the URL of the jar's root or of the directory in which a resource was found. */
-    static String rootOf(URL resource, String name) {
+    public static String rootOf(URL resource, String name) {
         String text = resource.toString();
         if (text.startsWith(JAR) && text.contains(JAR_END)) {
             return text.substring(0, text.lastIndexOf(JAR_END) + JAR_END.length());
@@ -87,8 +87,7 @@ public final class CodeLocation {
     }
 
     /** Returns null if only the program has a handler for the URL. */
-    @Nullable
-    URL url() {
+    public @Nullable URL url() {
         return url;
     }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and rewrites the classes of a program for all runs, and keeps the {@link ProgramSpace}s that no process is using. */
@@ -156,6 +157,12 @@ public final class ProgramSource {
                     options,
                     application);
         });
+    }
+
+    /** Returns the files from which this program and its launchers define a class. A file that was already read keeps its earlier contents. */
+    public Stream<ClassFile> filesOf(String className) {
+        return Stream.concat(Stream.of(classes), launched.values().stream())
+                .flatMap(source -> source.file(className.replace('.', '/')).stream());
     }
 
     /** Returns a set of classes for one process. The process must return them when it ends. */

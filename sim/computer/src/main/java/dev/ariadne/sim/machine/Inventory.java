@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.file.UsedFiles;
 import dev.ariadne.sim.loading.ClassPath;
+import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.machine.RealInput.Extent;
 import dev.ariadne.sim.schedule.Steps;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ public final class Inventory {
     private final Map<Integer, String> names = new TreeMap<>();
     private final Set<Integer> servers = new TreeSet<>();
     private final Set<Path> files = new LinkedHashSet<>();
+    private final Set<ProgramSource> programs = new LinkedHashSet<>();
     private final Set<String> entryClasses = new TreeSet<>();
     private final Set<RealInput> declaredInputs = new LinkedHashSet<>();
     private final List<UsedFiles> usedFiles = new ArrayList<>();
@@ -39,9 +41,10 @@ public final class Inventory {
         names.put(id, name);
     }
 
-    void addProcess(String entryClass, List<Path> classPath, @Nullable String nativeProgram) {
+    void addProcess(String entryClass, ProgramSource program, @Nullable String nativeProgram) {
         entryClasses.add(entryClass);
-        files.addAll(classPath);
+        programs.add(program);
+        files.addAll(program.classPathEntries());
         if (nativeProgram != null) {
             files.add(Path.of(nativeProgram));
         }
@@ -96,6 +99,10 @@ public final class Inventory {
     /** Returns the jars, class folders and native programs of all processes. */
     public Set<Path> files() {
         return Collections.unmodifiableSet(files);
+    }
+
+    public Set<ProgramSource> programs() {
+        return Collections.unmodifiableSet(programs);
     }
 
     public Set<String> entryClasses() {

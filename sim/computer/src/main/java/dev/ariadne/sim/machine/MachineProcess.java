@@ -92,10 +92,7 @@ final class MachineProcess extends JdkState implements Booted {
         userClasses = new UserClasses(space, body);
         machine.machines()
                 .inventory
-                .addProcess(
-                        entryClass(),
-                        space.program().classPathEntries(),
-                        machine.properties().get(SimOption.LINUX_PROGRAM.property));
+                .addProcess(entryClass(), space.program(), machine.properties().get(SimOption.LINUX_PROGRAM.property));
         activities = threads.activities();
         SimNetwork network = machine.machines().network();
         sockets = new Sockets(host, machine.machines().names(), activities, () -> network.requestSent(host.id()));

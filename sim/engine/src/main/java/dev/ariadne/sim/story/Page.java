@@ -8,6 +8,7 @@ import dev.ariadne.sim.engine.cause.DisputedValues;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.engine.cause.SourceFile;
+import dev.ariadne.sim.observe.ThreadState;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfActivity;
@@ -56,7 +57,7 @@ public final class Page {
     private String perfettoFile = "";
     private @Nullable Function<Activity, String> stopAt;
     private String stopAtFailure = "";
-    private SourceFile.Finder sources = (packageName, fileName) -> Optional.empty();
+    private SourceFile.Finder sources = (className, fileName) -> Optional.empty();
     private List<StackTraceElement> failureStack = List.of();
     private String history = "";
     private String inevitability = "";
@@ -100,7 +101,7 @@ public final class Page {
     /**
      * Shows the source text around each line that the page names.
      *
-     * @param stack the frames of the failure, which supply the packages of the files that no activity mentions
+     * @param stack the frames of the failure, which supply the classes of the files that no activity mentions
      */
     public void withSources(SourceFile.Finder finder, List<StackTraceElement> stack) {
         sources = finder;
@@ -257,6 +258,10 @@ public final class Page {
     private String body() {
         boolean hasRoles = run.events().stream().anyMatch(event -> event.is(EventKind.ROLE));
         Map<String, Boolean> conditions = ImmutableMap.of(
+                "failed",
+                run.violation().isPresent(),
+                "passed",
+                run.violation().isEmpty(),
                 "raft",
                 hasRoles,
                 "programs",
@@ -278,7 +283,8 @@ public final class Page {
     private String data(String header) {
         DifferingEntries divergence =
                 comparison == null ? DifferingEntries.NONE : DifferingEntries.of(run, comparison.other);
-        Timeline timeline = Timeline.of(run, Section.keyActivities(evidence, cause), title, divergence.first());
+        Timeline all = Timeline.of(run, Section.keyActivities(evidence, cause), title, divergence.first());
+        Timeline timeline = run.violation().isPresent() ? all : all.withStepsOfPassingRun();
         RunData columns = new RunData(run, timeline);
         List<Timeline> timelines = new ArrayList<>(List.of(timeline));
         Map<String, Object> data = new LinkedHashMap<>();
@@ -296,6 +302,11 @@ public final class Page {
         data.put("run", columns.json(divergence.first()));
         data.put("debug", debugCommands(timeline, columns));
         data.put("sources", excerpts(header, timelines).json());
+        data.put(
+                "omittedSteps",
+                run.violation().isPresent()
+                        ? 0
+                        : all.mainEntries().size() - timeline.steps().size());
         data.put("perfetto", perfettoFile);
         return json("data", data) + otherElement;
     }
@@ -322,7 +333,9 @@ public final class Page {
                 .map(Activity::origin)
                 .flatMap(origin -> Streams.concat(
                         origin.frames().stream(), Stream.ofNullable(origin.library()), origin.callers().stream()));
-        Stream.concat(failureStack.stream(), frames).distinct().forEach(excerpts::addFrame);
+        Stream<StackTraceElement> ofThreads =
+                run.attachments(ThreadState.class).stream().flatMap(thread -> thread.stack().stream());
+        Streams.concat(failureStack.stream(), ofThreads, frames).distinct().forEach(excerpts::addFrame);
         excerpts.addPlacesOf(header);
         Timeline first = timelines.get(0);
         Stream.concat(

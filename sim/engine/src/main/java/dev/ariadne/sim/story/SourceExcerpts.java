@@ -5,9 +5,9 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.ariadne.sim.engine.cause.SourceFile;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -22,10 +22,9 @@ final class SourceExcerpts {
 
     private final SourceFile.Finder finder;
 
-    /** The packages of the known stack frames, both by file name and by file name with line. A text does not name the package. */
-    private final SetMultimap<String, String> packages = LinkedHashMultimap.create();
+    /** The classes of the known stack frames, both by file name and by file name with line. A text does not name the class. */
+    private final SetMultimap<String, String> classes = LinkedHashMultimap.create();
 
-    private final Map<String, Optional<SourceFile>> searched = new LinkedHashMap<>();
     private final Map<String, String> pathsByPlace = new LinkedHashMap<>();
     private final Map<String, Map<Integer, String>> linesByPath = new LinkedHashMap<>();
 
@@ -33,14 +32,12 @@ final class SourceExcerpts {
         this.finder = finder;
     }
 
-    /** Registers the package of a frame's file. Call it for all frames before {@link #addPlacesOf}. */
+    /** Registers the class of a frame. Call it for all frames before {@link #addPlacesOf}. */
     void addFrame(StackTraceElement frame) {
         String file = frame.getFileName();
         if (file != null) {
-            String type = frame.getClassName();
-            String packageName = type.substring(0, Math.max(0, type.lastIndexOf('.')));
-            packages.put(file, packageName);
-            packages.put(file + ":" + frame.getLineNumber(), packageName);
+            classes.put(file, frame.getClassName());
+            classes.put(file + ":" + frame.getLineNumber(), frame.getClassName());
         }
     }
 
@@ -53,15 +50,19 @@ final class SourceExcerpts {
 
     private void add(String fileName, int line) {
         String place = fileName + ":" + line;
-        Set<String> candidates = packages.get(packages.containsKey(place) ? place : fileName);
-        // If two packages have a file with this name, an excerpt could come from the wrong one.
-        if (candidates.size() != 1 || pathsByPlace.size() >= PLACES_MAX || pathsByPlace.containsKey(place)) {
+        boolean isKnown = classes.containsKey(place);
+        if (pathsByPlace.size() >= PLACES_MAX
+                || pathsByPlace.containsKey(place)
+                || !classes.containsKey(fileName)
+                || (!isKnown && finder.isAmbiguous(fileName))) {
             return;
         }
-        String packageName = candidates.iterator().next();
-        SourceFile file = searched.computeIfAbsent(
-                        packageName + "/" + fileName, any -> finder.find(packageName, fileName))
-                .orElse(null);
+        // If the classes come from different files with this name, an excerpt could come from the wrong file.
+        List<Optional<SourceFile>> candidates = classes.get(isKnown ? place : fileName).stream()
+                .map(className -> finder.find(className, fileName))
+                .distinct()
+                .toList();
+        SourceFile file = candidates.size() == 1 ? candidates.get(0).orElse(null) : null;
         if (file == null || line < 1 || line > file.lines().size()) {
             return;
         }

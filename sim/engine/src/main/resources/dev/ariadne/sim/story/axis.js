@@ -114,20 +114,20 @@ class Axis {
   static MARGIN = 20;
 
   constructor(run) {
-    Object.assign(this, {run, end: run.end, pins: [], isSpread: true});
+    Object.assign(this, {run, end: run.end, pins: [], isSpread: run.violation >= 0});
   }
   /** Makes room for another run, or for none. */
   compareWith(other) {
     this.end = Math.max(this.run.end, other?.end ?? 0);
     this.pins = other?.programs && other.difference >= 0 ? [other.t[other.difference], other.end] : [];
   }
-  /** Fills the width with the events that led to the failure, or with the last of them if their numbers would overlap. */
+  /** Fills the width with the events that led to the failure, or with the last of them if their numbers would overlap. A passing run is shown from its start. */
   fit(width) {
     const run = this.run, room = Math.max(1, width - 2 * Axis.MARGIN), isSpread = this.isSpread && run.slice.length > 1;
     const scale = this.scale = isSpread ? new SpreadScale(run, room, this.end, this.pins) : new Scale([0, this.end + 1], [0, (this.end + 1) / 1e6]);
     scale.even = isSpread;
-    const to = run.violation < 0 ? scale.to : scale.placeOf(run, run.violation);
-    const from = isSpread ? to - room : Math.min(run.slice.length > 1 ? scale.placeOf(run, run.slice[0]) : 0, to - 0.001);
+    const to = run.violation >= 0 ? scale.placeOf(run, run.violation) : isSpread ? room : scale.to;
+    const from = isSpread ? to - room : Math.min(run.slice.length > 1 && run.violation >= 0 ? scale.placeOf(run, run.slice[0]) : 0, to - 0.001);
     const margin = (to - from) * Axis.MARGIN / room;
     this.view = [from - margin, to + margin];
     this.isFitted = true;

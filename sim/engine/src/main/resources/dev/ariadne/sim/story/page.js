@@ -478,7 +478,7 @@ class Chart {
         return;
       }
       pen.strokeStyle = colour.accent;
-      pen.globalAlpha = 0.6;
+      pen.globalAlpha = run.violation < 0 ? 0.2 : 0.6;
       pen.setLineDash([3, 3]);
       for (const why of run.why[at]) line(pen, ...centre(why), ...centre(i));
       pen.setLineDash([]);
@@ -501,7 +501,7 @@ class Chart {
       pen.fill();
       pen.fillStyle = colour.paper;
       pen.font = '600 11px system-ui, sans-serif';
-      if (isFree) pen.fillText(number, x - pen.measureText(number).width / 2, y + 4);
+      if (isFree) pen.fillText(number, x - Math.min(pen.measureText(number).width, 2 * RADIUS - 2) / 2, y + 4, 2 * RADIUS - 2);
     }
     if (chosen.chart === this && chosen.event >= 0) {
       pen.strokeStyle = colour.ink;
@@ -684,6 +684,9 @@ function select(chart, i) {
   $('effects').replaceChildren(...effects.map(effect => button(chart, effect, '→')));
   document.querySelectorAll('#steps button[data-event]').forEach(step =>
     step.setAttribute('aria-current', chart === charts[0] && Number(step.dataset.event) === i));
+  const at = run.sliceAt.get(i), listed = chart === charts[0] && $('steps').children[at];
+  $('step').replaceChildren(element('b', '', at === undefined ? '' : `Step ${at + 1} of ${run.slice.length}: `), $('what').textContent);
+  if (listed) $('steps').scrollTop = Math.min(listed.offsetTop, Math.max($('steps').scrollTop, listed.offsetTop + listed.offsetHeight - $('steps').clientHeight));
   chart.show(i);
   selectTime(chart, run.t[i]);
 }
@@ -703,15 +706,18 @@ function selectTime(chart, time) {
   draw();
 }
 
-/** Selects the previous or next numbered event, or else a related event. */
+/** Selects the previous or next numbered event, or else a related event. The caption says which step that is, because the list may be out of view. */
 function step(by) {
   const {chart, event} = chosen, slice = chart.run.slice, at = chart.run.sliceAt.get(event);
   if (at !== undefined) select(chart, slice[Math.min(slice.length - 1, Math.max(0, at + by))]);
   else if (event < 0 && slice.length) select(chart, slice[by > 0 ? 0 : slice.length - 1]);
-  else {
-    const next = document.querySelector(by < 0 ? '#causes li:last-child button' : '#effects button');
-    if (next) next.click();
+  else if (chart.run.violation < 0 && slice.length) {
+    const later = slice.findIndex(i => (chart.run.t[i] - chart.run.t[event] || i - event) > 0);
+    select(chart, slice[Math.max(0, Math.min(slice.length - 1, (later < 0 ? slice.length : later) - (by < 0)))]);
+  } else {
+    document.querySelector(by < 0 ? '#causes li:last-child button' : '#effects button')?.click();
   }
+  $('step').hidden = chosen.event < 0;
 }
 
 function search(by) {
@@ -754,6 +760,9 @@ $('steps').replaceChildren(...axis.run.slice.map((i, at) => {
   return item;
 }));
 $('steps').parentElement.hidden = !charts[0].run.slice.length;
+$('omitted').hidden = !data.omittedSteps;
+$('omitted').textContent = `The list omits ${data.omittedSteps.toLocaleString('en')} later steps. The chart and the search have them.`;
+$('even').setAttribute('aria-pressed', axis.isSpread);
 $('in').addEventListener('click', () => charts[0].zoom(0.6));
 $('out').addEventListener('click', () => charts[0].zoom(1 / 0.6));
 $('fit').addEventListener('click', fit);

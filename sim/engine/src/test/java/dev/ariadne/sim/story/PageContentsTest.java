@@ -67,7 +67,7 @@ class PageContentsTest {
         List<String> lines =
                 IntStream.rangeClosed(1, 1_000).mapToObj(line -> text + line).toList();
         page.withSources(
-                (packageName, file) -> Optional.of(new SourceFile(packageName + "/" + file, lines)), List.of());
+                (type, file) -> Optional.of(new SourceFile(type.replaceFirst("\\..*", "/") + file, lines)), List.of());
         return element(page, "data").get("sources");
     }
 
@@ -100,6 +100,27 @@ class PageContentsTest {
         List.of(at("shop", 5), at("library", 5), at("shop", 6), at("shop", 1_001))
                 .forEach(origin -> log(trace, 1, origin, "x"));
         assertThat(excerpts("").get("places").toString()).isEqualTo("{\"Cart.java:6\":\"shop/Cart.java\"}");
+    }
+
+    @Test
+    void line_without_a_frame_has_no_excerpt_if_another_package_has_its_file_name() throws IOException {
+        log(trace, 1, at("shop", 1), "x");
+        Page page = new Page("Failed at Cart.java:2", "", chronicle);
+        page.withSources(
+                new SourceFile.Finder() {
+                    @Override
+                    public Optional<SourceFile> find(String className, String fileName) {
+                        return Optional.of(new SourceFile(fileName, List.of("one", "two")));
+                    }
+
+                    @Override
+                    public boolean isAmbiguous(String fileName) {
+                        return true;
+                    }
+                },
+                List.of());
+
+        assertThat(element(page, "data").at("/sources/places").toString()).isEqualTo("{\"Cart.java:1\":\"Cart.java\"}");
     }
 
     @Test

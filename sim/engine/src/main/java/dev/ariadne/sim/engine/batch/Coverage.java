@@ -10,12 +10,14 @@ import dev.ariadne.sim.harness.OperationCounts;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.machine.RecordedCounts;
 import dev.ariadne.sim.nemesis.KindInfo;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.workload.checks.SuccessRate;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,6 +39,8 @@ public final class Coverage {
     private final Set<String> namedKinds = new TreeSet<>();
 
     private final Map<String, SuccessRate> successRates = new TreeMap<>();
+
+    final Set<ProgramSource> programs = new LinkedHashSet<>();
 
     private OperationCounts operations = OperationCounts.NONE;
     private boolean hasAbandonedOperation;
@@ -90,6 +94,7 @@ public final class Coverage {
                 .history()
                 .windows()
                 .forEach(window -> namedKinds.addAll(window.space().kinds()));
+        programs.addAll(Simulator.of(sim).inventory().programs());
         requiresFaults |= Simulator.of(sim).requiresFaults();
         if (Simulator.of(sim).hasMachines()) {
             fileSystems.add(Simulator.of(sim).diskModel().label());

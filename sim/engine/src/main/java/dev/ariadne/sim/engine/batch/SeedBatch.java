@@ -177,7 +177,7 @@ public final class SeedBatch {
                             results.progressLines(),
                             results.notChecked.entries(),
                             results.effects,
-                            ProjectSources.ofCurrentModule()));
+                            ProjectSources.of(results.coverage.programs)));
         } else if (!results.effects.isEmpty()) {
             runner.folder.write(COVERAGE_PAGE, CoveragePage.html(runner.folder.test(), verdict, results.effects));
         }

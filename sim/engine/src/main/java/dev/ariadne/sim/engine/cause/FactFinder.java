@@ -221,9 +221,8 @@ final class FactFinder {
     /** Quotes the two lines of a branch, if their source file is found. */
     private String code(CodePath.Step step) {
         StackTraceElement frame = step.line().frame();
-        String type = frame.getClassName();
         List<String> text = Optional.ofNullable(frame.getFileName())
-                .flatMap(file -> sources.find(type.substring(0, Math.max(0, type.lastIndexOf('.'))), file))
+                .flatMap(file -> sources.find(frame.getClassName(), file))
                 .map(SourceFile::lines)
                 .orElse(List.of());
         String code = Stream.of(Objects.requireNonNull(step.from()), step.line())

@@ -12,9 +12,15 @@ public record SourceFile(String path, List<String> lines) {
     /** Finds the source files of stack frames. */
     public interface Finder {
         /**
-         * @param packageName the package of a class, which is empty for the unnamed package
-         * @param fileName the name of its source file, without a directory
+         * Returns the source from which a class was compiled, or nothing if that is not certain.
+         *
+         * @param fileName the name of the source file, without a directory
          */
-        Optional<SourceFile> find(String packageName, String fileName);
+        Optional<SourceFile> find(String className, String fileName);
+
+        /** Returns whether the user's code has files with this name in several packages. */
+        default boolean isAmbiguous(String fileName) {
+            return false;
+        }
     }
 }

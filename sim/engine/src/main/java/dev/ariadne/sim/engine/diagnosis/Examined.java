@@ -50,7 +50,7 @@ record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Inv
                 run.plan().upTo(run.violation().at()),
                 switches.or(() -> Races.find(traced.chronicle(), new RaceReversal(variants, failed))),
                 variants.rerunsOf(failed),
-                ProjectSources.ofCurrentModule());
+                ProjectSources.of(failed));
         return new Examined(shrunk, replay, traced, Optional.of(investigation));
     }
 

@@ -10,9 +10,11 @@ import dev.ariadne.sim.engine.search.SweepCoverage.StepReport;
 import dev.ariadne.sim.story.RowsHtml;
 import dev.ariadne.sim.text.Quantities;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -60,6 +62,9 @@ public final class CoveragePage {
     /** The lines that have labels, by the package and name of their file. */
     private final Map<FileName, Map<Integer, Line>> files =
             new TreeMap<>(Comparator.comparing(file -> file.packageName() + "/" + file.name()));
+
+    /** One class of each of those files. */
+    private final Map<FileName, String> classes = new LinkedHashMap<>();
 
     private final Line ofLibraries = new Line();
     private final StringBuilder body = new StringBuilder();
@@ -126,6 +131,7 @@ public final class CoveragePage {
         String name = frame.getClassName();
         FileName file = new FileName(
                 name.substring(0, Math.max(0, name.lastIndexOf('.'))), String.valueOf(frame.getFileName()));
+        classes.putIfAbsent(file, name);
         return files.computeIfAbsent(file, any -> new TreeMap<>())
                 .computeIfAbsent(frame.getLineNumber(), any -> new Line());
     }
@@ -151,8 +157,8 @@ public final class CoveragePage {
         page.body.append(list("<h2>Not covered</h2>\n", summary.gapLines()));
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);
         page.files.forEach((file, lines) -> page.addFile(
-                sources.find(file.packageName(), file.name())
-                        .orElse(new SourceFile(file.name() + " (source not found)", List.of())),
+                sources.find(Objects.requireNonNull(page.classes.get(file)), file.name())
+                        .orElse(new SourceFile(file.name() + " (no source matches its class)", List.of())),
                 lines));
         if (!page.ofLibraries.faults.isEmpty()) {
             page.body.append(

@@ -43,7 +43,7 @@ public final class PageFiles {
                 diagnosis.conclusion().cause());
         page.withReplay(replay.text());
         page.withDebugCommands(activity -> DebugCommands.stopAt(activity, replay), DebugCommands.stopAtFailure(replay));
-        page.withSources(ProjectSources.ofCurrentModule(), frames(run.result()));
+        page.withSources(ProjectSources.of(run.result().asEnded()), frames(run.result()));
         folder.write(stem + ".html", page.html());
     }
 
