@@ -70,7 +70,7 @@ part_windows_tests() {
   git -c core.autocrlf=true clone -q "$home" "$runs/my clone"
   cd "$runs/my clone" || return
   export WINEPATH=Z:${scratch//\//\\}\\maven\\bin
-  expect clone-launcher '^nothing found' wine cmd /c ariadne.cmd replay swarm --seed 17 || status=1
+  expect clone-launcher '^PASSED' wine cmd /c ariadne.cmd replay swarm --seed 17 || status=1
   # Machines do not simulate the older selector, so only the tests with real sockets use it. The last pattern is Surefire's default.
   local real='dev/ariadne/raft/**/*Test.java,dev/ariadne/kvstore/**/*Test.java,**/LoadGeneratorTest.java'
   JAVA_TOOL_OPTIONS=$older_selector expect real-tests 'BUILD SUCCESS' wine cmd /c mvn.cmd -B test "-Dsurefire.includes=$real" || status=1

@@ -5,7 +5,6 @@ import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
-import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.ScenarioRunner;
@@ -36,7 +35,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -187,8 +185,10 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         if (savePlan != null) {
             Files.writeString(savePlan, PlanText.write(chosen));
         }
-        printPlan(out, chosen);
         boolean isSeed = plan == null && chosen.equals(whole);
+        out.println("Replaying " + (isSeed ? "" : "a plan of ") + "seed " + chosen.seed() + " of the scenario "
+                + chosen.scenario() + ".");
+        out.println();
         TracedRun traced = run(runner, chosen.seed(), isSeed ? null : chosen, out);
         RunResult run = checked(traced.result());
         if (history != null) {
@@ -202,7 +202,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         out.println();
         if (run.failure() == null) {
             Arguments.require(inevitableRuns == null, "--inevitable needs a run that fails, but this run passes");
-            printPassed(out, run);
+            new ReplayNarration(out).printSummary(new ScenarioStatistics(run.counts()));
         } else {
             FailureReport.of(new Diagnoser(runner, 0, options).describe(traced))
                     .lines()
@@ -221,6 +221,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         if (html != null) {
             SecondRun.addTo(traced, runner, options);
             Files.writeString(html, traced.page().html());
+            out.println("page: " + html);
         }
         out.println("trace hash: " + run.trace().hashText());
         return run.failure() == null ? 0 : 1;
@@ -262,32 +263,5 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             };
             return TracedRun.of(runner, number, given, sink, new ReplayNarration(out)::printIfMain);
         }
-    }
-
-    private static void printPlan(PrintWriter out, Plan plan) {
-        out.printf(
-                Locale.ROOT,
-                "%s, seed %d: %d faults, %d operations%n",
-                plan.scenario(),
-                plan.seed(),
-                plan.faults().size(),
-                plan.operations().size());
-        out.println("knobs: " + plan.knobs());
-        out.println();
-    }
-
-    private static void printPassed(PrintWriter out, RunResult run) {
-        ScenarioStatistics counts = new ScenarioStatistics(run.counts());
-        for (Count count : Count.values()) {
-            if (counts.get(count) != 0 && count != Count.CPU_MICROS) {
-                out.printf(Locale.ROOT, "  %-24s %,12d%n", count.text(), counts.get(count));
-            }
-        }
-        out.println();
-        out.println(Reproduction.draw(run));
-        out.println("reached: " + String.join(", ", run.counts().reached()));
-        out.println();
-        new ReplayNarration(out).printSummary(counts);
-        out.println("nothing found");
     }
 }

@@ -24,11 +24,14 @@ final class ReplayNarration {
     /** The reason for the latest failed start of each process that has not started since. */
     private final Map<Long, String> failedStarts = new HashMap<>();
 
+    /** The latest line about the role or the end of each process. */
+    private final Map<Long, String> states = new HashMap<>();
+
     ReplayNarration(PrintWriter out) {
         this.out = out;
     }
 
-    /** Prints an event if it is one of the main events. Repetitions of a failed start are omitted. */
+    /** Prints an event if it is one of the main events. Repetitions of a role or of a failed start are omitted. */
     void printIfMain(Event event, Chronicle chronicle) {
         Sentences sentences = new Sentences(chronicle::nameOf);
         switch (event.type()) {
@@ -37,7 +40,10 @@ final class ReplayNarration {
                 if (!event.is(EventKind.CRASH)) {
                     failedStarts.remove(event.subject());
                 }
-                print(event, sentences.who(event) + (event.is(EventKind.ROLE) ? " is " : " ") + sentences.what(event));
+                String text = sentences.who(event) + (event.is(EventKind.ROLE) ? " is " : " ") + sentences.what(event);
+                if (!text.equals(states.put(event.subject(), text)) || !event.is(EventKind.ROLE)) {
+                    print(event, text);
+                }
             }
             case BOOT_FAIL -> {
                 String reason = event.lifecycle().reason();
@@ -52,17 +58,18 @@ final class ReplayNarration {
         }
     }
 
-    /** Prints a paragraph about a run in which no check has failed. */
+    /** Prints the summary and the verdict of a run in which no check has failed. */
     void printSummary(ScenarioStatistics counts) {
         String text = "This run lasted " + Quantities.duration(counts.get(Count.SIMULATED_MILLIS) * 1_000_000)
                 + " of simulated time, with " + Quantities.count(counts.get(Count.FAULTS), "fault") + " and "
                 + Quantities.count(counts.get(Count.TERMS_WITH_LEADER), "elected leader") + ". The clients completed "
-                + Quantities.count(counts.get(Count.OPERATIONS_DONE), "operation") + ". No check failed";
-        text += counts.get(Count.UNDECIDED) > 0 ? ", but the check of linearizability reached no verdict." : ".";
+                + Quantities.count(counts.get(Count.OPERATIONS_DONE), "operation") + ".";
         if (counts.get(Count.FAULTS) > 0) {
             text += " A node that stops or stays down because of a fault is not a failure.";
         }
         Lines.wrap(text, WIDTH).forEach(out::println);
+        out.println("PASSED: no check failed"
+                + (counts.get(Count.UNDECIDED) > 0 ? ", but the check of linearizability reached no verdict." : "."));
     }
 
     private void print(Event event, String text) {

@@ -50,7 +50,7 @@ class DebuggedJvmTest {
             commands.write("cont\n");
         }
         assertThat(replayed.waitFor()).isZero();
-        assertThat(folder.resolve("replay")).content().contains("halted at event 117: ", "nothing found");
+        assertThat(folder.resolve("replay")).content().contains("halted at event 117: ", "PASSED");
         debugger.waitFor();
     }
 

@@ -92,7 +92,7 @@ class GuidedFuzzTest {
     @Tag("live")
     void replay_keeps_only_the_selected_faults() {
         assertThat(ariadne("replay crashes --seed 1 --faults 2")).isZero();
-        assertThat(out.toString()).startsWith("crashes, seed 1: 1 faults");
+        assertThat(out.toString()).containsOnlyOnce("FAULT ").contains("with 1 fault and");
         assertThat(ariadne("replay crashes --seed 1 --faults 999")).isEqualTo(2);
         assertThat(out.toString()).contains("--faults selects fault 999, but seed 1 has");
     }
