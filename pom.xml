@@ -37,6 +37,8 @@
     <module>raft</module>
     <module>kvstore</module>
     <module>kvstore/cli</module>
+    <module>sim/host</module>
+    <module>sim/host/runtime</module>
     <module>sim/agent</module>
     <module>sim/computer</module>
     <module>sim/testkit</module>
@@ -586,7 +588,7 @@
                       <name>maven.test.failure.ignore</name>
                       <!-- The second alternative yields false in any other build. Without a match, the plugin would log the long value twice. -->
                       <value>true false ${project.artifactId} ${session.goals} ${session.projects}.</value>
-                      <regex>^(true) false ariadne-(?:raft|kvstore|kvstore-cli|sim-agent|sim-computer|sim-testkit|sim-engine|sim|checker|sim-linux|scenarios) \[(?:clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*|^true (false) .*</regex>
+                      <regex>^(true) false ariadne-(?:raft|kvstore|kvstore-cli|host|host-runtime|sim-agent|sim-computer|sim-testkit|sim-engine|sim|checker|sim-linux|scenarios) \[(?:clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*|^true (false) .*</regex>
                       <replacement>$1$2</replacement>
                     </setting>
                   </regexPropertySettings>

@@ -87,6 +87,12 @@
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-host-runtime</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Tests run these libraries unmodified on simulated machines. -->
     <dependency>
       <groupId>io.microraft</groupId>

@@ -29,6 +29,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-host</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- The jar contains a relocated copy, so users do not inherit Guava. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>

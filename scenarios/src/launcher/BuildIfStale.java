@@ -4,8 +4,19 @@
  */
 final class BuildIfStale {
     private static final List<String> MODULES = List.of(
-            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim/computer", "sim/testkit", "sim/engine", "sim", "sim/linux",
-            "checker", "scenarios", "scenarios/lab");
+            "raft",
+            "kvstore",
+            "kvstore/cli",
+            "sim/host",
+            "sim/agent",
+            "sim/computer",
+            "sim/testkit",
+            "sim/engine",
+            "sim",
+            "sim/linux",
+            "checker",
+            "scenarios",
+            "scenarios/lab");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path home = Path.of(arguments[0]).toAbsolutePath().normalize();
@@ -29,7 +40,8 @@ final class BuildIfStale {
     }
 
     private static boolean hasChangedSince(Path home, FileTime built) throws IOException {
-        List<String> sources = new ArrayList<>(List.of("pom.xml", "scenarios/src/guests", "template/pom.xml", "template/src"));
+        List<String> sources =
+                new ArrayList<>(List.of("pom.xml", "scenarios/src/guests", "template/pom.xml", "template/src"));
         for (String module : MODULES) {
             sources.addAll(List.of(module + "/pom.xml", module + "/src/main"));
         }
@@ -48,8 +60,9 @@ final class BuildIfStale {
 
     /** Runs Maven, which must use neither the standard input nor the standard output of the command. */
     private static boolean build(Path home) throws InterruptedException {
-        String command = "mvn.cmd -q -B -T 1C -Dmaven.test.skip -DincludeScope=runtime -Dmdep.outputFile=target/ariadne.libraries"
-                + " -pl scenarios/lab -am compile org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
+        String command =
+                "mvn.cmd -q -B -T 1C -Dmaven.test.skip -DincludeScope=runtime -Dmdep.outputFile=target/ariadne.libraries"
+                        + " -pl scenarios/lab -am compile org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
         try {
             Process maven = new ProcessBuilder(command.split(" "))
                     .directory(home.toFile())

@@ -18,10 +18,12 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,12 +82,27 @@ public final class Wire {
     }
 
     private static SSLSocket shakeHands(SSLSocket secured) throws IOException {
-        SSLParameters parameters = secured.getSSLParameters();
-        parameters.setProtocols(new String[] {"TLSv1.3"});
-        parameters.setNeedClientAuth(true);
-        secured.setSSLParameters(parameters);
+        secured.setSSLParameters(restrict(secured.getSSLParameters()));
         secured.startHandshake();
         return secured;
+    }
+
+    private static SSLParameters restrict(SSLParameters parameters) {
+        parameters.setProtocols(new String[] {"TLSv1.3"});
+        parameters.setNeedClientAuth(true);
+        return parameters;
+    }
+
+    /** Returns the TLS engine for one connection of a transport that does not block, or null for plain TCP. */
+    @Internal
+    public @Nullable SSLEngine newEngine(boolean isDialling) {
+        if (context == null) {
+            return null;
+        }
+        SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(isDialling);
+        engine.setSSLParameters(restrict(engine.getSSLParameters()));
+        return engine;
     }
 
     /**

@@ -63,7 +63,10 @@ public final class FileDisk implements Disk, Closeable {
 
     private final ByteBuffer zeros = ByteBuffer.allocateDirect(PAGE_BYTES);
 
-    private FileDisk(Path directory, DirectoryLock lock) {
+    private final boolean preallocates;
+
+    private FileDisk(Path directory, DirectoryLock lock, boolean preallocates) {
+        this.preallocates = preallocates;
         this.directory = directory;
         this.lock = lock;
         expected = new ExpectedFiles(directory);
@@ -75,12 +78,22 @@ public final class FileDisk implements Disk, Closeable {
      * @throws IOException if the directory cannot be used or is already locked
      */
     public static FileDisk open(Path directory) throws IOException {
+        return open(directory, /* preallocates= */ true);
+    }
+
+    /** Like {@link #open(Path)}, for a program that relies on the length of its files after a crash, or opens a file twice. */
+    @Internal
+    public static FileDisk openWithoutPreallocation(Path directory) throws IOException {
+        return open(directory, /* preallocates= */ false);
+    }
+
+    private static FileDisk open(Path directory, boolean preallocates) throws IOException {
         try {
             if (Files.notExists(directory)) {
                 PrivateFiles.createDirectory(directory);
                 Directories.sync(directory.toAbsolutePath().resolve(".."));
             }
-            return new FileDisk(directory, DirectoryLock.take(directory));
+            return new FileDisk(directory, DirectoryLock.take(directory), preallocates);
         } catch (IOException e) {
             throw failed("open directory", directory, e);
         }
@@ -255,13 +268,13 @@ public final class FileDisk implements Disk, Closeable {
         }
 
         @Override
-        public long size() {
-            return size;
+        public long size() throws IOException {
+            return preallocates ? size : channel.size();
         }
 
         @Override
         public int read(long position, ByteBuffer into) throws IOException {
-            int wanted = (int) Math.max(0, Math.min(into.remaining(), size - position));
+            int wanted = (int) Math.max(0, Math.min(into.remaining(), size() - position));
             int limit = into.limit();
             try {
                 return Math.max(0, channel.read(into.limit(into.position() + wanted), position));
@@ -344,7 +357,7 @@ public final class FileDisk implements Disk, Closeable {
         @Override
         public void sync() throws IOException {
             force();
-            if (grown) {
+            if (grown && preallocates) {
                 grown = false;
                 growths++;
             }

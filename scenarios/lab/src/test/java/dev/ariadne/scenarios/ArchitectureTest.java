@@ -66,6 +66,7 @@ class ArchitectureTest {
                     "kvstore.internal.http",
                     "kvstore.host",
                     "kvstore.cli"),
+            List.of("host"),
             List.of(
                     "sim.library",
                     "sim.hook",
@@ -392,7 +393,7 @@ class ArchitectureTest {
                     .resideInAPackage("dev.ariadne." + library + "..")
                     .should()
                     .dependOnClassesThat(resideInAPackage("dev.ariadne..")
-                            .and(not(resideInAPackage("dev.ariadne." + library + ".."))))
+                            .and(not(resideInAnyPackage("dev.ariadne." + library + "..", "dev.ariadne.host"))))
                     .check(all);
         }
     }

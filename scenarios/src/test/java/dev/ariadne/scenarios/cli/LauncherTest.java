@@ -24,6 +24,7 @@ class LauncherTest {
             "raft",
             "kvstore",
             "kvstore/cli",
+            "sim/host",
             "sim/agent",
             "sim/computer",
             "sim/testkit",

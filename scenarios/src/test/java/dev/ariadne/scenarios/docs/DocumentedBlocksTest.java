@@ -162,6 +162,7 @@ class DocumentedBlocksTest {
                     spring-boot.md | @SimTest | TemplateTest
                     linux.md | @SimTest | ServersTest
                     linux.md | .ci/ | .ci/nightly
+                    production.md |  | example
                     races.md | Likely cause | by hand
                     races.md |  | example
                     raft-core.md | cp -r | .ci/checks/raft-core

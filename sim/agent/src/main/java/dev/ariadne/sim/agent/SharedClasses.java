@@ -46,6 +46,7 @@ public final class SharedClasses {
         return type.startsWith("java/")
                 || type.startsWith("dev/ariadne/sim/")
                 || type.startsWith("dev/ariadne/checker/")
+                || (type.startsWith("dev/ariadne/host/") && !type.startsWith("dev/ariadne/host/runtime/"))
                 || type.startsWith("org/jspecify/");
     }
 

@@ -2,14 +2,13 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** An open file of a {@link SimDisk}, or a directory opened to be synced. Positions and sizes count bytes. */
-public final class DiskFile implements Closeable {
+public final class DiskFile implements dev.ariadne.host.DiskFile {
     private final DiskCalls calls;
     private final Node node;
     private final String name;
@@ -36,6 +35,7 @@ public final class DiskFile implements Closeable {
     }
 
     /** Returns the length of the file, or the nominal size of a directory. */
+    @Override
     public long size() throws IOException {
         check();
         calls.metaCall("size", name);
@@ -46,6 +46,7 @@ public final class DiskFile implements Closeable {
      * Reads into the buffer, starting at {@code position}. Returns the number of bytes read, which is at least one
      * unless the position is at or beyond the end of the file. Only a fault causes a short read.
      */
+    @Override
     public int read(long position, ByteBuffer into) throws IOException {
         return calls.transfers.read(file(), name, position, into);
     }
@@ -56,6 +57,7 @@ public final class DiskFile implements Closeable {
      *
      * @throws DiskFullException if no byte fits
      */
+    @Override
     public int write(long position, ByteBuffer from) throws IOException {
         checkArgument(
                 position <= bytesMax - from.remaining(),
@@ -80,6 +82,7 @@ public final class DiskFile implements Closeable {
     }
 
     /** Sets the length. Bytes beyond it are discarded, and added bytes are zero. */
+    @Override
     public void truncate(long size) throws IOException {
         checkArgument(size <= bytesMax, "length %s of %s", size, name);
         calls.transfers.truncate(file(), name, size);
@@ -89,6 +92,7 @@ public final class DiskFile implements Closeable {
      * Makes the contents and length of a file, or the entries of a directory, durable. After a failure, it is
      * undetermined which writes since the last sync are durable.
      */
+    @Override
     public void sync() throws IOException {
         sync(0, Long.MAX_VALUE, false);
     }

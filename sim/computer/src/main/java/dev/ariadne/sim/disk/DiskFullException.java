@@ -1,9 +1,7 @@
 package dev.ariadne.sim.disk;
 
-import java.io.IOException;
-
 /** Thrown when the disk has no free space to create or write a file. */
-public final class DiskFullException extends IOException {
+public final class DiskFullException extends dev.ariadne.host.DiskFullException {
     private static final long serialVersionUID = 1;
 
     DiskFullException(String name) {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.host.Disk;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Mixer;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * so every instant inside a job is a crash point. These timestamps must never decrease, so the disk rejects concurrent
  * use by two jobs, unless {@link DiskRules#isShared} is set.
  */
-public final class SimDisk {
+public final class SimDisk implements Disk {
     /** The maximum file size in the API that uses only the root directory. Files of a {@link FileTree} may be larger. */
     public static final int FILE_BYTES_MAX = 1 << 30;
 
@@ -146,6 +147,7 @@ public final class SimDisk {
     // The API for code under test that uses only the root directory.
 
     /** Creates an empty file, open for reading and writing. Fails if the name exists. */
+    @Override
     public DiskFile create(String name) throws IOException {
         long start = calls.begin("create", name);
         long end = clock.end(DiskCall.META, start, 0);
@@ -158,18 +160,21 @@ public final class SimDisk {
     }
 
     /** Opens an existing file for reading and writing. */
+    @Override
     public DiskFile open(String name) throws IOException {
         calls.metaCall("open", name);
         return new DiskFile(calls, existing(name), name, FILE_BYTES_MAX);
     }
 
     /** Renames a file atomically, and replaces an existing target. */
+    @Override
     public void rename(String from, String to) throws IOException {
         long start = calls.begin("rename", from);
         long end = clock.end(DiskCall.META, start, 0);
         calls.rename(start, end, names.root, from, names.root, to, existing(from));
     }
 
+    @Override
     public void delete(String name) throws IOException {
         long start = calls.begin("delete", name);
         long end = clock.end(DiskCall.META, start, 0);
@@ -177,12 +182,14 @@ public final class SimDisk {
     }
 
     /** The names of all files, in ascending order. */
+    @Override
     public List<String> list() throws IOException {
         calls.metaCall("list", "");
         return new ArrayList<>(names.root.visible.keySet());
     }
 
     /** Makes all earlier creations, renames and deletions durable. */
+    @Override
     public void syncDirectory() throws IOException {
         calls.sync(names.root, "", "the directory");
     }

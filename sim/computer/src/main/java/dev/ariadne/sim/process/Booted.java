@@ -3,12 +3,9 @@ package dev.ariadne.sim.process;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** A running incarnation of a program. */
+/** A running incarnation of a program, with the callbacks that only the simulator makes. */
 @FunctionalInterface
-public interface Booted {
-    /** Handles a message from the network. */
-    void receive(int from, byte[] message);
-
+public interface Booted extends dev.ariadne.host.Booted {
     /** Called when the connection with a peer was reset. Messages in flight between the two endpoints are lost. */
     default void disconnected(int peer) {}
 

@@ -91,7 +91,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         Booted result = null;
         Throwable cause = null;
         try {
-            result = Objects.requireNonNull(process.program.boot(this), "boot gave null");
+            result = PortableBooted.of(Objects.requireNonNull(process.program.boot(this), "boot gave null"));
         } catch (Throwable e) {
             cause = e;
         }
@@ -365,6 +365,11 @@ final class Incarnation implements ThreadedHost, Receiver {
     public boolean buggify(String point) {
         long begun = cursor.isRunning() ? cursor.begun() : supervisor.world.now();
         return supervisor.buggify.fires(point, id(), number, actor == null ? "" : actor, begun);
+    }
+
+    @Override
+    public void sometimes(String name, boolean condition) {
+        supervisor.sometimes.accept(name, condition);
     }
 
     @Override

@@ -8,5 +8,5 @@ public interface Program {
      * delivered only after the boot, and messages sent during the boot leave when it ends. If this method throws, the boot fails and the
      * process stays down.
      */
-    Booted boot(Host host) throws Exception;
+    dev.ariadne.host.Booted boot(Host host) throws Exception;
 }

@@ -106,6 +106,11 @@ public final class SimProcess {
         return incarnation == null ? null : incarnation.booted();
     }
 
+    /** Returns the object that the program's boot has returned, or null while the process is down or booting. */
+    public <B extends dev.ariadne.host.Booted> @Nullable B booted(Class<B> type) {
+        return type.cast(booted() instanceof PortableBooted adapter ? adapter.program() : booted());
+    }
+
     /** Completes a boot that is in progress, without waiting for its event. */
     @Internal
     public void finishBoot() {

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Starts, crashes and pauses simulated processes, and injects faults into their clocks. */
@@ -35,6 +36,9 @@ public final class Supervisor {
 
     /** Decides which buggify points fire, for all processes. */
     Buggify buggify = Buggify.off();
+
+    /** Receives the calls of {@link Host#sometimes}. */
+    BiConsumer<String, Boolean> sometimes = (name, condition) -> {};
 
     /** The number of process timers that have fired. Most are periodic ticks. */
     long timersRung;
@@ -56,6 +60,11 @@ public final class Supervisor {
     @Internal
     public void buggify(Buggify decides) {
         buggify = decides;
+    }
+
+    @Internal
+    public void onSometimes(BiConsumer<String, Boolean> check) {
+        sometimes = check;
     }
 
     /** Adds a process with an empty disk. It is down until it is started. */

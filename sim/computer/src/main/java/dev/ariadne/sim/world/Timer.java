@@ -3,7 +3,7 @@ package dev.ariadne.sim.world;
 import org.jspecify.annotations.Nullable;
 
 /** A scheduled event that can be cancelled. */
-public final class Timer implements MovableEvent {
+public final class Timer implements MovableEvent, dev.ariadne.host.Timer {
     private @Nullable Runnable action;
 
     public Timer(Runnable action) {
@@ -11,11 +11,13 @@ public final class Timer implements MovableEvent {
     }
 
     /** Cancels the event. Has no effect if the event has already run. */
+    @Override
     public void cancel() {
         action = null;
     }
 
     /** Returns true until the event has run or has been cancelled. */
+    @Override
     public boolean isPending() {
         return action != null;
     }

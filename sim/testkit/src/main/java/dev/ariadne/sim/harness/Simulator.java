@@ -148,6 +148,7 @@ public final class Simulator {
         network = new SimNetwork(world);
         supervisor = new Supervisor(world, network, new Uncaught(checks, faults::isHealed, participants::exited));
         supervisor.buggify(buggify);
+        supervisor.onSometimes(checks::sometimes);
         network.onRequest(id -> {
             if (supervisor.isSpared(id)) {
                 participants.requestSent();
