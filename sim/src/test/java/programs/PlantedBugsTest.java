@@ -52,7 +52,7 @@ class PlantedBugsTest {
             value = {
                 "queues | one: all threads are blocked, and nothing can wake them: main (1) at programs.Standstill."
                         + "waitForEachOther(Standstill.java:",
-                "initialisers_in_a_circle | one: all threads are blocked, and nothing can wake them: main (1) at ",
+                "initialisers_in_a_circle | waits for the Standstill$First initialization lock held by main (1)",
                 "loop | one, thread main (1) never yields, at programs.Standstill.turn(Standstill.java:",
                 "exception_with_a_cause | one, thread main (1): java.lang.IllegalStateException: how?, caused by"
                         + " java.lang.IllegalArgumentException: no way"

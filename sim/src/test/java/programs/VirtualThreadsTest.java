@@ -171,7 +171,7 @@ class VirtualThreadsTest {
     @Test
     void deadlock_report_names_unnamed_virtual_threads() {
         assertThat(failure(1, "deadlock"))
-                .containsPattern("virtual-\\d+ \\S+ waits for the ReentrantLock held by virtual-\\d+");
+                .containsPattern("virtual-\\d+ \\S+ at \\S+ waits for the ReentrantLock held by virtual-\\d+");
     }
 
     @Test

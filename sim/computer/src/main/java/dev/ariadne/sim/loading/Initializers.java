@@ -144,7 +144,7 @@ final class Initializers {
         Entry entry = entry(type);
         while (entry.isRunning && entry.runner != thread && thread != null && !isInspected) {
             if (entry.runner != null && entry.runner.process() == thread.process()) {
-                entry.waiting.awaitThreads(thread);
+                entry.waiting.awaitInitializer(thread, type, entry.runner);
             } else {
                 entry.waiting.await(thread);
             }

@@ -5,6 +5,7 @@ import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.ActivityRecorder;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
+import dev.ariadne.sim.thread.WaitCycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -113,9 +114,13 @@ public final class Failures {
         fail(new WayOutError(machine, call, remedy, classes));
     }
 
-    void deadlock(String circle, List<SimThread> threads) {
-        recordDeadlock(threads);
-        fail(new DeadlockError(machine + ": " + circle, threads));
+    void deadlock(WaitCycle cycle) {
+        fail(deadlockError(cycle));
+    }
+
+    DeadlockError deadlockError(WaitCycle cycle) {
+        recordDeadlock(cycle.threads());
+        return new DeadlockError(machine + ": " + cycle.describe(), cycle.threads());
     }
 
     /** Reports that all threads of the process are blocked permanently. */

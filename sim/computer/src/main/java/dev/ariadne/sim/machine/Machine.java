@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Throwables;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.file.UsedFiles;
 import dev.ariadne.sim.option.SimOption;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -556,6 +558,7 @@ public final class Machine {
 
     void throwUnreported() {
         if (unreported != null) {
+            Throwables.throwIfInstanceOf(Objects.requireNonNull(unreported.getCause()), DeadlockError.class);
             throw unreported;
         }
     }

@@ -20,11 +20,13 @@ import dev.ariadne.sim.thread.ActivityRecorder;
 import dev.ariadne.sim.thread.Denial;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Threads;
+import dev.ariadne.sim.thread.WaitCycle;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +128,7 @@ final class MachineProcess extends JdkState implements Booted {
                     ? PowerLossComparison.start(machine.machines().world(), host.id(), host.disk())
                     : null;
         }
-        shutdown = new ProcessExit(host, threads, sockets, this::closeFiles);
+        shutdown = new ProcessExit(host, threads, sockets, this::beforeHalt);
     }
 
     @Override
@@ -307,7 +309,10 @@ final class MachineProcess extends JdkState implements Booted {
         }
     }
 
-    private void closeFiles() {
+    private void beforeHalt() {
+        if (threads.isStuck()) { // no thread is left that could interrupt the daemons
+            cycle(Duration.ZERO).ifPresent(failures::deadlock);
+        }
         files.deleteOnExit();
         loseBuffers();
     }
@@ -415,15 +420,35 @@ final class MachineProcess extends JdkState implements Booted {
     }
 
     @Override
-    public void deadlock(String circle, List<SimThread> among) {
-        failures.deadlock(circle, among);
+    public void deadlock(WaitCycle cycle) {
+        failures.deadlock(cycle);
+    }
+
+    /** Returns a cycle of waits that an interrupt could still end, in which every thread has waited for at least the given time. */
+    Optional<WaitCycle> cycle(Duration age) {
+        return isOver ? Optional.empty() : WaitCycle.in(threads, age);
+    }
+
+    /** Keeps the process from halting if it has a cycle of waits, and returns whether it has one. */
+    boolean keepIfInCycle() {
+        boolean hasCycle = cycle(Duration.ZERO).isPresent();
+        if (hasCycle) {
+            shutdown.cancelHalt();
+        }
+        return hasCycle;
+    }
+
+    void throwIfInCycle(Duration age) {
+        cycle(age).ifPresent(cycle -> {
+            throw failures.deadlockError(cycle);
+        });
     }
 
     @Override
     public void stuck() {
         List<SimThread> waiting = body.isAlone() ? blockedThreads() : List.of();
         if (!waiting.isEmpty()) {
-            failures.stuck(waiting);
+            cycle(Duration.ZERO).ifPresentOrElse(failures::deadlock, () -> failures.stuck(waiting));
         }
     }
 
@@ -438,6 +463,7 @@ final class MachineProcess extends JdkState implements Booted {
         machine.throwUnreported();
         List<SimThread> waiting = blockedThreads();
         if (main != null && waiting.contains(main)) {
+            throwIfInCycle(Duration.ZERO);
             throw failures.stuckError(waiting);
         }
     }

@@ -15,6 +15,7 @@ import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -133,6 +134,16 @@ public final class Machines {
     public void testIsOver() {
         Agent.checkAllClassesRewritten();
         lastProcesses().forEach(MachineProcess::testIsOver);
+    }
+
+    /** Keeps the processes from halting in which threads wait for each other in a cycle, and returns whether there are any. */
+    public boolean keepProcessesWithCycles() {
+        return !lastProcesses().filter(MachineProcess::keepIfInCycle).toList().isEmpty();
+    }
+
+    /** Throws a {@link DeadlockError} if threads have waited for each other in a cycle for at least the given time. */
+    public void throwIfInCycle(Duration age) {
+        lastProcesses().forEach(process -> process.throwIfInCycle(age));
     }
 
     /** Ends the processes of all machines, and releases their threads. */

@@ -18,7 +18,7 @@ final class ProcessExit {
     private final ThreadedHost host;
     private final Threads threads;
     private final Sockets sockets;
-    private final Runnable closeFiles;
+    private final Runnable beforeHalt;
 
     /** A list, because a set would assign identity hashes to threads, which the program could observe. */
     private final List<Thread> shutdownHooks = new ArrayList<>();
@@ -27,12 +27,13 @@ final class ProcessExit {
     private @Nullable Integer exit;
 
     private boolean awaitsHooks;
+    private boolean mayHalt = true;
 
-    ProcessExit(ThreadedHost host, Threads threads, Sockets sockets, Runnable closeFiles) {
+    ProcessExit(ThreadedHost host, Threads threads, Sockets sockets, Runnable beforeHalt) {
         this.host = host;
         this.threads = threads;
         this.sockets = sockets;
-        this.closeFiles = closeFiles;
+        this.beforeHalt = beforeHalt;
     }
 
     boolean hasBegun() {
@@ -60,13 +61,21 @@ final class ProcessExit {
         }
     }
 
+    /** Lets the remaining threads run on after the test has ended. */
+    void cancelHalt() {
+        mayHalt = false;
+    }
+
     private void haltOnceOver() {
+        if (!mayHalt) {
+            return;
+        }
         if (awaitsHooks
                 && shutdownHooks.stream()
                         .anyMatch(hook -> Guest.of(hook) instanceof SimThread thread && thread.isAlive())) {
             host.later(1_000_000, "exit", this::haltOnceOver);
         } else {
-            closeFiles.run();
+            beforeHalt.run();
             threads.end();
             sockets.stack().close();
             haltOnceFlushed(host.worldNow() + FLUSH_NANOS);

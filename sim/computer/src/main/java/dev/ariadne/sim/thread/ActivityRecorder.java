@@ -15,6 +15,7 @@ import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.ProtocolDecoder;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,10 +91,13 @@ public final class ActivityRecorder implements ActivityLog {
 
     private ThreadState stateOf(SimThread thread) {
         StackTraceElement[] stack = Stacks.of(thread.thread());
-        Monitors.Holding holding = Monitors.holding(thread);
+        Dependency holding = Dependency.of(thread).stream()
+                .filter(Dependency::isHeld)
+                .min(Comparator.comparing(each -> !each.holder().waitsForOtherThread()))
+                .orElse(null);
         ThreadState.HeldLock lock = null;
         if (holding != null) {
-            SimThread owner = holding.owner();
+            SimThread owner = holding.holder();
             Acquisition acquisition = holding.acquisition();
             StackTraceElement[] taken = acquisition == null ? new StackTraceElement[0] : acquisition.stack(owner);
             lock = new ThreadState.HeldLock(holding.name(), origins.of(owner, taken), !owner.isAlive());

@@ -1,11 +1,9 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.classes.HashHooks;
-import dev.ariadne.sim.hook.classes.Names;
+import dev.ariadne.sim.hook.thread.OwnedLocks;
 import dev.ariadne.sim.world.Draws;
-import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A table of the monitors that are currently held or awaited. Each process has one table, and all processes share another for the JDK's monitors. */
 public final class Monitors {
-    private static final Field LOCK_OWNER = lockOwnerField();
-
     private final Draws choice;
 
     /** Whether threads of several processes may use these monitors. */
@@ -124,7 +120,7 @@ public final class Monitors {
     private void queue(SimThread thread, Monitor monitor) {
         monitor.entering.add(thread);
         thread.waitsFor = monitor;
-        checkCircle(thread);
+        WaitCycle.check(thread);
     }
 
     /** Removes a thread from its entry queue, if it is in one. */
@@ -294,31 +290,19 @@ public final class Monitors {
 
     // Deadlocks.
 
-    /** Reports a deadlock if a thread is in a cycle of threads, each of which waits for a lock that the next one holds. */
-    private void checkCircle(SimThread first) {
-        List<String> circle = new ArrayList<>();
-        List<SimThread> threads = new ArrayList<>();
-        SimThread thread = first;
-        while (circle.size() < 100) {
-            Holding holding = holding(thread);
-            if (holding == null) {
-                return;
-            }
-            threads.add(thread);
-            circle.add(thread + " waits for the " + holding.name + " held by " + holding.owner);
-            thread = holding.owner;
-            if (thread == first) {
-                first.threads.owner.deadlock(String.join(", ", circle), threads);
-                return;
-            }
+    /** Adds the dependency of a thread on the owner of a monitor that it must enter. A thread in {@code Object.wait} must enter its monitor again. */
+    static void addDependency(SimThread thread, List<Dependency> all) {
+        Object object = thread.monitors.awaited();
+        if (object == null) {
+            return;
         }
-    }
-
-    /** Checks for a deadlock before a thread parks without a timeout. */
-    void checkLocks(SimThread thread) {
-        if (LockSupport.getBlocker(thread.thread()) instanceof AbstractOwnableSynchronizer lock) {
-            thread.waitsFor = lock;
-            checkCircle(thread);
+        Monitor monitor = thread.waitsFor instanceof Monitor wanted ? wanted : thread.threads.monitors.find(object);
+        if (monitor != null && monitor.owner != null && monitor.owner != thread) {
+            String name = object instanceof Class<?> type
+                    ? Dependency.shortName(type) + ".class"
+                    : Dependency.shortName(object.getClass());
+            all.add(new Dependency(
+                    thread, Dependency.Kind.UNINTERRUPTIBLE, name + " monitor", monitor.owner, monitor.place));
         }
     }
 
@@ -328,59 +312,10 @@ public final class Monitors {
      */
     boolean isLockedOutside(SimThread thread) {
         if (LockSupport.getBlocker(thread.thread()) instanceof AbstractOwnableSynchronizer lock) {
-            Thread owner = lockOwner(lock);
+            Thread owner = OwnedLocks.owner(lock);
             return owner != null && !thread.isOfSameRun(owner);
         }
         return false;
-    }
-
-    /**
-     * A monitor or lock that a thread waits for, and its holder.
-     *
-     * @param name describes the monitor or lock, without packages
-     * @param acquisition the place where the holder acquired it; null unless the run is traced
-     */
-    record Holding(String name, SimThread owner, @Nullable Acquisition acquisition) {}
-
-    /** Returns the monitor or lock that a thread waits for, or null if it waits for nothing that a simulated thread holds. */
-    static @Nullable Holding holding(SimThread thread) {
-        if (thread.waitsFor instanceof Monitor monitor && monitor.owner != null) {
-            Object object = monitor.object();
-            String name = object instanceof Class<?> type ? shortName(type) + ".class" : shortName(object.getClass());
-            return new Holding(name + " monitor", monitor.owner, monitor.place);
-        }
-        if (thread.waitsFor instanceof AbstractOwnableSynchronizer lock) {
-            Thread owner = lockOwner(lock);
-            if (owner != null && Guest.of(owner) instanceof SimThread holder) {
-                Acquisition place = holder.observer == null ? null : holder.observer.acquisitionOf(lock);
-                String name =
-                        shortName(lock.getClass()).replace("$NonfairSync", "").replace("$FairSync", "");
-                return new Holding(name, holder, place);
-            }
-        }
-        return null;
-    }
-
-    private static String shortName(Class<?> type) {
-        return Names.withoutAliases(type.getName().substring(type.getName().lastIndexOf('.') + 1));
-    }
-
-    private static @Nullable Thread lockOwner(AbstractOwnableSynchronizer lock) {
-        try {
-            return (Thread) LOCK_OWNER.get(lock);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static Field lockOwnerField() {
-        try {
-            Field field = AbstractOwnableSynchronizer.class.getDeclaredField("exclusiveOwnerThread");
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     // The table.

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +61,7 @@ public final class SimThread extends ProcessGuest {
     /** The trace event that made this thread ready. */
     int cause;
 
-    /** The monitor or lock that this thread waits for without a timeout. */
+    /** The monitor that this thread waits to enter. */
     @Nullable
     Object waitsFor;
 
@@ -544,7 +543,7 @@ public final class SimThread extends ProcessGuest {
         if (state != State.WAITING) {
             return state == State.ENDED ? Thread.State.TERMINATED : Thread.State.RUNNABLE;
         }
-        if (waitsFor != null && !(waitsFor instanceof AbstractOwnableSynchronizer)) {
+        if (waitsFor != null) {
             return Thread.State.BLOCKED;
         }
         return waits.shownState;

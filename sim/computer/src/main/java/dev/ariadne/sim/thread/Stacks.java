@@ -2,8 +2,11 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.classes.ClassShape;
+import dev.ariadne.sim.world.Origin;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Inspects stack traces as the program sees them, without the simulator's frames. */
@@ -42,11 +45,19 @@ public final class Stacks {
 
     /** Returns a stack trace without the simulator's frames. */
     static StackTraceElement[] plain(StackTraceElement[] stack) {
-        return Arrays.stream(stack)
-                .filter(frame -> !frame.getClassName().startsWith("dev.ariadne.sim.")
-                        && (!isGenerated(frame) || frame.getLineNumber() >= 0))
-                .map(Stacks::withStableName)
-                .toArray(StackTraceElement[]::new);
+        List<StackTraceElement> shown = new ArrayList<>();
+        boolean isCheck = false;
+        for (StackTraceElement frame : stack) {
+            // The check that initializes a class has no line, and a static method calls it before its own first line.
+            isCheck = frame.getLineNumber() == -1
+                    && (isGenerated(frame)
+                            || frame.getMethodName().equals("<clinit>")
+                            || (isCheck && frame.getFileName() != null));
+            if (!isCheck && !frame.getClassName().startsWith("dev.ariadne.sim.")) {
+                shown.add(withStableName(frame));
+            }
+        }
+        return shown.toArray(StackTraceElement[]::new);
     }
 
     /** The only generated methods with source lines are those that hold the code of static initializers. */
@@ -108,13 +119,20 @@ public final class Stacks {
         return place(of(thread));
     }
 
+    /** Like {@link #place(Thread)}, with only the file and the line. */
+    static String line(Thread thread) {
+        return innermost(of(thread)).map(Origin::line).orElse("no known place");
+    }
+
     private static String place(StackTraceElement[] stack) {
+        return innermost(stack).map(StackTraceElement::toString).orElse("no known place");
+    }
+
+    private static Optional<StackTraceElement> innermost(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .filter(frame -> frame.getModuleName() == null)
                 .findFirst()
-                .or(() -> Arrays.stream(stack).findFirst())
-                .map(StackTraceElement::toString)
-                .orElse("no known place");
+                .or(() -> Arrays.stream(stack).findFirst());
     }
 
     /** Returns whether the program's innermost frame has called a method of the JDK that waits for work. */

@@ -27,12 +27,8 @@ public interface ThreadOwner {
     /** Is called for an uncaught exception. Returns whether the program's own handlers should receive it. */
     boolean uncaught(SimThread thread, Throwable thrown);
 
-    /**
-     * Is called when threads wait for each other in a cycle.
-     *
-     * @param circle describes the lock that each thread waits for
-     */
-    void deadlock(String circle, List<SimThread> threads);
+    /** Is called when threads wait for each other in a cycle that nothing can end. */
+    void deadlock(WaitCycle cycle);
 
     /** Is called when every thread is in a wait that only another thread of the process could end. */
     void stuck();

@@ -42,12 +42,14 @@ public final class WaitingThreads {
         return !thread.waits.takePermit() && hasTime;
     }
 
-    /** Like {@link #await(SimThread)}, for a change that only another thread of the process can make. */
-    public void awaitThreads(SimThread thread) {
+    /** Like {@link #await(SimThread)}, for the end of a static initializer that another thread of the process runs. */
+    public void awaitInitializer(SimThread thread, Class<?> type, SimThread runner) {
         threads.add(thread);
         try {
+            thread.waits.blockOn(new Dependency.Initializer(type, runner));
             thread.waits.waitForThreads(Long.MAX_VALUE, false);
         } finally {
+            thread.waits.blocker = null;
             threads.remove(thread);
         }
     }

@@ -8,7 +8,10 @@ import dev.ariadne.sim.schedule.Timeouts;
 import dev.ariadne.sim.world.Timer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The waits of one thread, and the timeouts, permits and interrupts that end them. */
 final class Waits {
@@ -17,6 +20,10 @@ final class Waits {
 
     /** Whether the thread is in a wait without a timeout that only another thread of the process can end. */
     boolean dependsOnThreads;
+
+    /** The object of the current wait without a timeout, unless that is a monitor; see {@link Dependency#of}. */
+    @Nullable
+    Object blocker;
 
     boolean isInterrupted;
 
@@ -58,7 +65,8 @@ final class Waits {
     void waitFor(long nanos, boolean isInterruptible) {
         thread.checkAlive();
         threads.detail("waits", thread.label());
-        thread.computation.beforeWait(nanos, thread.waitsFor != null || isHeld);
+        thread.computation.beforeWait(
+                nanos, thread.waitsFor != null || blocker instanceof AbstractOwnableSynchronizer || isHeld);
         thread.markWaiting();
         wakesOnInterrupt = isInterruptible;
         timedOut = false;
@@ -114,6 +122,12 @@ final class Waits {
         } finally {
             dependsOnThreads = false;
         }
+    }
+
+    /** Records the object of the wait that the thread is beginning, and checks for a deadlock. */
+    void blockOn(@Nullable Object object) {
+        blocker = object;
+        WaitCycle.check(thread);
     }
 
     /** Makes the next wait appear as {@code WAITING} or {@code TIMED_WAITING}. */
@@ -227,11 +241,11 @@ final class Waits {
         }
         if (!thread.takeSpuriousWakeUp() && !isPermitted && !isInterrupted) {
             if (nanos == Long.MAX_VALUE) {
-                threads.monitors.checkLocks(thread);
+                blockOn(LockSupport.getBlocker(thread.thread()));
             }
             showWaiting(isTimed);
             waitForThreads(nanos, true);
-            thread.waitsFor = null;
+            blocker = null;
             if (timedOut && thread.observer != null) {
                 SimThread.simulate(() -> threads.activities().waitExpired(thread));
             }
@@ -272,15 +286,20 @@ final class Waits {
         while (awaited.isAlive() && threads.host.now() < until) {
             checkInterrupt();
             long left = until == Long.MAX_VALUE ? until : until - threads.host.now();
-            if (threads.monitors.holds(thread, awaited.thread())) {
-                // As on a JVM, joining releases the monitor of the awaited thread.
-                thread.await(awaited.thread(), nanos == 0 ? 0 : left);
-            } else {
-                awaited.waits.joiners.add(thread);
-                showWaiting(nanos != 0);
-                waitForThreads(left, true);
-                awaited.waits.joiners.remove(thread);
-                checkInterrupt();
+            blocker = nanos == 0 ? awaited : null;
+            try {
+                if (threads.monitors.holds(thread, awaited.thread())) {
+                    // As on a JVM, joining releases the monitor of the awaited thread.
+                    thread.await(awaited.thread(), nanos == 0 ? 0 : left);
+                } else {
+                    awaited.waits.joiners.add(thread);
+                    showWaiting(nanos != 0);
+                    waitForThreads(left, true);
+                    awaited.waits.joiners.remove(thread);
+                    checkInterrupt();
+                }
+            } finally {
+                blocker = null;
             }
         }
     }

@@ -12,7 +12,7 @@
  * <p>A preemption takes no simulated time, so only a hold lets a response or a timer overtake a thread. A virtual thread is created as on a
  * JVM without continuations, which makes it an ordinary simulated thread.
  *
- * <p>A cycle of blocked threads and lock owners is a deadlock. A process is also deadlocked if all its threads wait for something that only
+ * <p>A {@link dev.ariadne.sim.thread.WaitCycle} that cannot end is a deadlock. A process is also deadlocked if all its threads wait for something that only
  * another of its threads could do. A thread that never reaches a hook cannot be stopped from inside the simulation, so the batch watches
  * the real clock and reports a hang.
  */

@@ -246,6 +246,7 @@ public final class Simulator {
             simulation.run(sim);
             if (machines != null) {
                 machines.testIsOver();
+                LastingCycles.check(this, world, machines);
             }
             hasReturned = true;
             findUnusableLine(Long.MAX_VALUE).ifPresent(why -> violated(UNUSABLE_PLAN, why));

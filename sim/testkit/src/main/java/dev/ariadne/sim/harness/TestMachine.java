@@ -114,6 +114,11 @@ public final class TestMachine {
         return false;
     }
 
+    /** Throws a {@code DeadlockError} if a cycle of waits explains why the test has not ended within its time. */
+    public void throwIfDeadlocked(Duration time) {
+        sim.simulator.machines().throwIfInCycle(time.dividedBy(2));
+    }
+
     boolean isCaller() {
         return current().equals(Optional.of(this));
     }

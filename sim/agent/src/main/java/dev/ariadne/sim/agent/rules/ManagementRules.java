@@ -23,6 +23,12 @@ final class ManagementRules {
         rules.enter(
                 "java/util/concurrent/locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread(Ljava/lang/Thread;)V",
                 "ManagementHooks.setsOwner");
+        String readLock = "java/util/concurrent/locks/ReentrantReadWriteLock$ReadLock.";
+        rules.after(readLock + "lock()V", "OwnedLocks.readLocked");
+        rules.after(readLock + "lockInterruptibly()V", "OwnedLocks.readLocked");
+        rules.returns(readLock + "tryLock()Z", "OwnedLocks.readLocked");
+        rules.returns(readLock + "tryLock(JLjava/util/concurrent/TimeUnit;)Z", "OwnedLocks.readLocked");
+        rules.after(readLock + "unlock()V", "OwnedLocks.readUnlocked");
 
         rules.answer(
                 "jdk/internal/platform/Metrics.systemMetrics()Ljdk/internal/platform/Metrics;",

@@ -19,9 +19,7 @@ import java.util.concurrent.locks.AbstractQueuedSynchronizer;
  * return false if the caller must acquire the lock as usual.
  */
 public final class GlobalLocks {
-    private static final Class<?> REENTRANT = Reflect.type("java.util.concurrent.locks.ReentrantLock$Sync");
     private static final Class<?> NONFAIR = Reflect.type("java.util.concurrent.locks.ReentrantLock$NonfairSync");
-    private static final Class<?> READ_WRITE = Reflect.type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
 
     private static final MethodHandle TRY_ACQUIRE =
             Privileged.method(AbstractQueuedSynchronizer.class, "tryAcquire", boolean.class, int.class);
@@ -31,7 +29,7 @@ public final class GlobalLocks {
             Privileged.method(AbstractQueuedLongSynchronizer.class, "tryAcquire", boolean.class, long.class);
     private static final MethodHandle TRY_SHARE_LONG =
             Privileged.method(AbstractQueuedLongSynchronizer.class, "tryAcquireShared", long.class, long.class);
-    private static final MethodHandle READERS = Privileged.method(READ_WRITE, "getReadLockCount", int.class)
+    private static final MethodHandle READERS = Privileged.method(OwnedLocks.READ_WRITE, "getReadLockCount", int.class)
             .asType(MethodType.methodType(int.class, AbstractOwnableSynchronizer.class));
 
     /** After this much real time, an attempt with a timeout assumes that the owner keeps the lock, and lets its timeout expire in simulated time. */
@@ -98,18 +96,14 @@ public final class GlobalLocks {
         return true;
     }
 
-    private static boolean isLock(AbstractOwnableSynchronizer lock) {
-        return REENTRANT.isInstance(lock) || READ_WRITE.isInstance(lock);
-    }
-
     private static boolean mayWait(AbstractOwnableSynchronizer lock) {
         Guest guest = Guest.current();
-        return guest == null ? Inspection.isActive() : isLock(lock) && !guest.isInterrupted();
+        return guest == null ? Inspection.isActive() : OwnedLocks.isReentrant(lock) && !guest.isInterrupted();
     }
 
     private static boolean poll(AbstractOwnableSynchronizer lock, long count, boolean isShared, long patienceNanos) {
         Guest guest = Guest.current();
-        if (guest == null || !isLock(lock)) {
+        if (guest == null || !OwnedLocks.isReentrant(lock)) {
             return Inspection.isActive() && acquireForInspection(lock, count, isShared);
         }
         try {
@@ -125,7 +119,7 @@ public final class GlobalLocks {
                     return false;
                 } else if (tryOnce(lock, count, isShared)) {
                     return true;
-                } else if (!isShared && READ_WRITE.isInstance(lock) && (int) READERS.invokeExact(lock) > 0) {
+                } else if (!isShared && OwnedLocks.isReadWrite(lock) && (int) READERS.invokeExact(lock) > 0) {
                     return false; // a lock does not know its readers, and they may belong to this run
                 }
             }

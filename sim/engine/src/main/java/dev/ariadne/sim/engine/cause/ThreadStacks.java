@@ -187,7 +187,10 @@ public final class ThreadStacks {
                 .orElse("");
         if (lock != null) {
             awaited = " for the " + lock.name();
-            lines.add("thread \"" + lock.taken().thread() + "\" took that lock at " + Places.callSite(lock.taken())
+            lines.add("thread \"" + lock.taken().thread() + "\" "
+                    + (lock.taken().frames().isEmpty()
+                            ? "holds that lock"
+                            : "took that lock at " + Places.callSite(lock.taken()))
                     + (lock.hasHolderEnded() ? ", and did not release it before it ended" : ""));
         } else if (usesSocket(thread)) {
             lastNetworkCall(thread).ifPresent(call -> {
