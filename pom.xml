@@ -45,6 +45,7 @@
     <module>sim/engine</module>
     <module>sim</module>
     <module>checker</module>
+    <module>sim/histories</module>
     <module>sim/linux</module>
   </modules>
 
@@ -588,7 +589,7 @@
                       <name>maven.test.failure.ignore</name>
                       <!-- The second alternative yields false in any other build. Without a match, the plugin would log the long value twice. -->
                       <value>true false ${project.artifactId} ${session.goals} ${session.projects}.</value>
-                      <regex>^(true) false ariadne-(?:raft|kvstore|kvstore-cli|host|host-runtime|sim-agent|sim-computer|sim-testkit|sim-engine|sim|checker|sim-linux|scenarios) \[(?:clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*|^true (false) .*</regex>
+                      <regex>^(true) false ariadne-(?:raft|kvstore|kvstore-cli|host|host-runtime|sim-agent|sim-computer|sim-testkit|sim-engine|sim|checker|sim-histories|sim-linux|scenarios) \[(?:clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*|^true (false) .*</regex>
                       <replacement>$1$2</replacement>
                     </setting>
                   </regexPropertySettings>

@@ -93,6 +93,12 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim-histories</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Tests run these libraries unmodified on simulated machines. -->
     <dependency>
       <groupId>io.microraft</groupId>
@@ -138,7 +144,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The tests of two libraries and the example of the Raft core are part of this module. The folders of systems that have a POM are built separately. -->
+        <!-- The tests of two libraries and the examples of the chain and the Raft core are part of this module. The folders of systems that have a POM are built separately. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
@@ -150,6 +156,8 @@
               <sources>
                 <source>systems/jgroups-raft/src/test/java</source>
                 <source>systems/microraft/src/test/java</source>
+                <source>examples/chain/src/main/java</source>
+                <source>examples/chain/src/test/java</source>
                 <source>examples/raft-core/src/main/java</source>
                 <source>examples/raft-core/src/test/java</source>
               </sources>

@@ -54,6 +54,14 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- Only @SimProperty needs this. Users of that annotation already depend on jqwik. -->
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik-api</artifactId>
+      <version>${jqwik.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- Logging libraries for the programs that tests run on machines. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

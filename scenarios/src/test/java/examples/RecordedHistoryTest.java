@@ -13,6 +13,8 @@ import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.report.Linearizability;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.histories.Call;
+import dev.ariadne.sim.histories.HistoryWorkload;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
@@ -25,6 +27,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Records a history on several simulated machines and checks it on the test's thread. */
@@ -89,6 +92,19 @@ class RecordedHistoryTest {
         sim.run(Faults.of(PAUSE, PARTITION).during(ofSeconds(2)));
 
         Linearizability.assertHolds(Models.register(), history);
+    }
+
+    @SimTest(seeds = 5)
+    void generated_history_is_linearizable(Sim sim) {
+        sim.server("server", RegisterServer.class).readyOnPort(7000);
+
+        HistoryWorkload.of(sim, Models.register(), RecordedHistoryTest::generate)
+                .clients(3, call -> send(call.isRead() ? "?" : (String) call.input()))
+                .run(Faults.of(PAUSE, PARTITION).during(ofSeconds(2)));
+    }
+
+    static Call generate(RandomGenerator random, long unique) {
+        return random.nextBoolean() ? Call.read("x") : Call.write("x", "v" + unique);
     }
 
     @SimTest(seeds = 5)

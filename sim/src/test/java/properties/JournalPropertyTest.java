@@ -1,13 +1,10 @@
 package properties;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.junit.SimProperty;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -20,9 +17,6 @@ import net.jqwik.api.constraints.AlphaChars;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import searching.Launches;
 
 /** Drives a simulation from a jqwik property, as {@code docs/api.md} shows. */
 class JournalPropertyTest {
@@ -63,32 +57,20 @@ class JournalPropertyTest {
     Class<?> program = Journal.class;
 
     @Property(tries = 20)
-    void notes_survive_a_power_loss(@ForAll @Size(max = 9) List<@AlphaChars String> notes, @ForAll long seed) {
-        Simulation simulation = sim -> {
-            Machine journal = sim.server("journal", program, notes.toArray(String[]::new));
-            journal.readyOnLog("saved");
-            sim.awaitReady();
-            journal.powerOff();
-            assertThat(journal.read("/journal").lines()).isEqualTo(notes);
-        };
-        Sim run = Sim.play(simulation, seed, Budget.USUAL, new Trace());
-        assertThat(run.violation()).isNull();
+    @SimProperty
+    void notes_survive_a_power_loss(Sim sim, @ForAll @Size(max = 9) List<@AlphaChars String> notes) {
+        Machine journal = sim.server("journal", program, notes.toArray(String[]::new));
+        journal.readyOnLog("saved");
+        sim.awaitReady();
+        journal.powerOff();
+        assertThat(journal.read("/journal").lines()).isEqualTo(notes);
     }
 
     @Test
     @Tag("live")
-    void jqwik_shrinks_the_input_of_a_failing_simulation() {
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectClass(Broken.class))
-                .filters(EngineFilter.includeEngines("jqwik"));
-        Broken.isLaunched = true;
-        try {
-            assertThat(Launches.execute(request))
-                    .singleElement()
-                    .satisfies(result -> assertThat(result.message()).contains("[\"\", \"\", \"\"]"));
-        } finally {
-            Broken.isLaunched = false;
-        }
+    void jqwik_shrinks_the_input_and_the_report_has_its_cause() {
+        assertThat(SimPropertyTest.failure(Broken.class, "loses_the_third_note"))
+                .contains("Input:  [[\"\",\"\",\"\"]]", "never synced");
     }
 
     @Test
@@ -100,14 +82,13 @@ class JournalPropertyTest {
                 .containsIgnoringWhitespaces(page.substring(start, page.indexOf("```", start)));
     }
 
-    static class Broken {
-        static volatile boolean isLaunched;
-
+    static class Broken extends SimPropertyTest.Sample {
         @Property(tries = 50, seed = "1")
-        void loses_the_third_note(@ForAll @Size(max = 9) List<@AlphaChars String> notes) {
+        @SimProperty
+        void loses_the_third_note(Sim sim, @ForAll @Size(max = 9) List<@AlphaChars String> notes) {
             JournalPropertyTest test = new JournalPropertyTest();
-            test.program = isLaunched ? BrokenJournal.class : Journal.class;
-            test.notes_survive_a_power_loss(notes, 1);
+            test.program = BrokenJournal.class;
+            test.notes_survive_a_power_loss(sim, notes);
         }
     }
 }

@@ -54,6 +54,7 @@ class MainTest {
                 "docs/existing-tests.md",
                 "docs/containers.md",
                 "scenarios/examples/clusters/pom.xml",
+                "scenarios/examples/chain/pom.xml",
                 "scenarios/examples/counter/pom.xml",
                 "scenarios/examples/orders/pom.xml",
                 "scenarios/examples/raft-core/pom.xml",

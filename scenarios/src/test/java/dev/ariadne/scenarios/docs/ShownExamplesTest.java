@@ -35,7 +35,8 @@ class ShownExamplesTest {
         return blocks(page).stream()
                 .filter(block -> block.language().equals(language))
                 .map(DocumentedBlock::text)
-                .filter(text -> !text.contains("new Recorder()")) // RecorderExamplesTest runs these
+                .filter(text -> !text.contains("new Recorder()")
+                        && !text.contains("@SimTest")) // RecorderExamplesTest runs these
                 .findFirst()
                 .orElseThrow();
     }

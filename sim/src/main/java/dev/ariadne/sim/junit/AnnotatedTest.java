@@ -151,9 +151,13 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
 
     /** Returns the command that runs the test again, with the options for threads, limits and checks that the user has set. */
     ReplayLine replayLine() {
-        ReplayLine command = JupiterIds.replayLine(node.getUniqueId(), type(), method().getName());
+        return withSchedule(JupiterIds.replayLine(node.getUniqueId(), type(), method().getName()), options());
+    }
+
+    static ReplayLine withSchedule(ReplayLine plain, Options options) {
+        ReplayLine command = plain;
         for (SimOption option : SimOption.values()) {
-            String value = options().get(option).orElse(null);
+            String value = options.get(option).orElse(null);
             if (value != null && (option.scope == SimOption.Scope.SCHEDULE || option == SimOption.STRICT)) {
                 command = command.with(option, value.isEmpty() ? "true" : value);
             }

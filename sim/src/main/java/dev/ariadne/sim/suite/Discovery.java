@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.junit.OnMachine;
+import dev.ariadne.sim.junit.SimProperty;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.junit.launch.Launchers;
@@ -199,7 +200,7 @@ final class Discovery {
             return false;
         }
         if (source instanceof MethodSource method) {
-            return Stream.of(SimTest.class, OnMachine.class)
+            return Stream.of(SimTest.class, OnMachine.class, SimProperty.class)
                     .anyMatch(annotation -> AnnotationSupport.isAnnotated(method.getJavaMethod(), annotation));
         }
         return source instanceof ClassSource type

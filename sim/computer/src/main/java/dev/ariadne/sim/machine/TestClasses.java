@@ -25,6 +25,7 @@ public final class TestClasses implements AutoCloseable {
     /** Matches {@code Machine}, and the methods that add machines. A test can call those without ever naming {@code Machine}. */
     private static final Pattern USE_OF_MACHINES = Pattern.compile("dev/ariadne/sim/(machine/Machine"
             + "|harness/Sim(ulator)?\\.(server|cluster|clients?|call|machine)\\(.*"
+            + "|histories/HistoryWorkload\\.clients\\(.*"
             + "|\\w+/\\w+\\.(on|replicaSet|withStandby)\\(.*)");
 
     private final ProgramSpace space;

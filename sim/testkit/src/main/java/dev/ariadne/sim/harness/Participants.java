@@ -126,7 +126,7 @@ final class Participants {
      */
     Machine client(@Nullable String name, Client.Code code, Object testCode) {
         int id = clients.size() + 1;
-        String own = name == null ? "client" + id : name;
+        String own = name == null ? nextClientName() : name;
         TestMachine test = sim.simulator.testMachine;
         Machine machine = test == null ? sim.simulator.machine(own) : test.machine();
         Client client = new Client(id, own, machine, new WorkloadHarness(sim));
@@ -144,6 +144,10 @@ final class Participants {
             unstartedClients.put(client, start);
         }
         return machine;
+    }
+
+    String nextClientName() {
+        return "client" + (clients.size() + 1);
     }
 
     /** @param testCode the object that the test passed, whose classes the workload uses */
@@ -245,6 +249,9 @@ final class Participants {
         }
         unstartedClients.clear();
         clientsAreRunning = true;
+        if (window != null) {
+            sim.simulator.histories.faultsBegin(window.endNanos() - sim.world().now());
+        }
         starts.forEach(Runnable::run);
         progress.endSetup();
         progress.enter(() -> Phase.of("clients"));

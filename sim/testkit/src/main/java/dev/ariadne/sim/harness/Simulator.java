@@ -95,7 +95,7 @@ public final class Simulator {
     final Reference reference;
 
     /** Specifies which picks and faults are predetermined, and the time from which the run generates its own faults. */
-    private final RunSpec spec;
+    final RunSpec spec;
 
     final RunFaults faults;
     final LineScripts lineScripts = new LineScripts(sim);
@@ -106,6 +106,7 @@ public final class Simulator {
     final RunEffects effects = new RunEffects();
 
     final Participants participants = new Participants(sim);
+    final HistoryHarness histories = new HistoryHarness(this);
     final CostMeter meter = new CostMeter(sim);
 
     final RunProgress progress = new RunProgress();
@@ -249,7 +250,9 @@ public final class Simulator {
                 LastingCycles.check(this, world, machines);
             }
             hasReturned = true;
-            findUnusableLine(Long.MAX_VALUE).ifPresent(why -> violated(UNUSABLE_PLAN, why));
+            findUnusableLine(Long.MAX_VALUE)
+                    .or(histories::findUnusableLine)
+                    .ifPresent(why -> violated(UNUSABLE_PLAN, why));
         } catch (Stopped e) {
             checkState(checks.violation() != null || !checks.passedOver().isEmpty(), "stopped for no reason");
         } catch (Throwable e) {
@@ -264,6 +267,7 @@ public final class Simulator {
             participants.workloads.testEnded();
         }
         races.endRun();
+        faults.plan = histories.complete(faults.plan);
         Observation end = alarms.examine() ? alarms.end() : null;
         if (end != null && end.check() == GenericCheck.DATA_RACE) {
             faults.saveKnob(Knob.RACE_DETECTOR, "true");

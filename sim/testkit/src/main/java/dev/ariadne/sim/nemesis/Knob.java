@@ -64,6 +64,8 @@ public enum Knob {
             "startup*.end",
             "The time at which the clients start after a startup with faults. The first such startup has the number 1."),
 
+    PROPERTY_INPUT("property-input", "The arguments that jqwik has generated for a `@SimProperty`, as a JSON array."),
+
     // Workloads and their checks
 
     IDLE_INSPECTION(
@@ -82,6 +84,9 @@ public enum Knob {
             "workload.power-loss-first",
             ODD_SEEDS,
             "The final power loss of an HTTP script precedes its first final check."),
+    LISTED_OPERATIONS(
+            "workload.listed-operations",
+            "The clients of a history run only the operations of the plan, even if it has none. Any `op` line has the same effect."),
     REFERENCE("reference.*", "A measurement of the reference run."),
 
     // Facts about the run that saved a plan

@@ -112,6 +112,12 @@ public record Plan(
         return knobs.containsKey(knob.label);
     }
 
+    /** Returns whether the plan of a test decides the operations of its history, so that they can be shrunk. */
+    @Internal
+    public boolean listsOperations() {
+        return has(Knob.LISTED_OPERATIONS);
+    }
+
     /** See {@link Knob#valueIn}. */
     @Internal
     public String knob(Knob knob) {

@@ -329,7 +329,7 @@ public final class Diagnoser {
         if (!runner.plans().support(SimOption.FAULTS)
                 || shrunk.source() == Shrunk.Source.SWEEP
                 || shrunk.source() == Shrunk.Source.BRIEF
-                || (isSmaller && whole.given() != null)) {
+                || (isSmaller && (whole.given() != null || whole.plan().listsOperations()))) {
             return withPlan(stem);
         }
         return isSmaller

@@ -64,7 +64,9 @@ record PlanSections(
             sections.add(Section.remark(
                     "These faults hit other code than in the whole seed, so the seed may also have another bug."));
         }
-        int operations = runner.isUsersTest() ? 0 : whole.plan().operations().size();
+        int operations = runner.isUsersTest() && !whole.plan().listsOperations()
+                ? 0
+                : whole.plan().operations().size();
         if (operations > 0) {
             sections.add(new Section(
                     Section.Kind.OPERATIONS,

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Says how the plans of a {@link Runner} are saved, replayed and shrunk. This class describes the plans of a test. A test generates any part that its plan
- * lacks, so shrinking can remove only faults.
+ * lacks, so shrinking can remove only faults and the operations of a history.
  */
 public class Plans {
     /** Returns the plan that a file gets for a run. */
@@ -32,8 +32,18 @@ public class Plans {
      * @param early the plan without the lines that follow the failure
      */
     public Plan shrink(Plan whole, Plan early, Reduction reduction) {
-        Plan onlyFaults = new Plan(whole.scenario(), whole.seed(), new TreeMap<>(), early.faults(), List.of());
-        return reduction.minimize(onlyFaults, part -> whole.withFaults(part.faults()), 1);
+        boolean hasHistory = whole.listsOperations();
+        Plan lines = new Plan(
+                whole.scenario(),
+                whole.seed(),
+                new TreeMap<>(),
+                early.faults(),
+                hasHistory ? early.operations() : List.of());
+        return reduction.minimize(
+                lines,
+                part -> whole.withFaults(part.faults())
+                        .withOperations(hasHistory ? part.operations() : whole.operations()),
+                1);
     }
 
     /** Runs smaller plans, and remembers the smallest one that still shows the failure. */

@@ -42,6 +42,7 @@ public final class OptionCheck {
     /** A way to run tests in the simulator. */
     public enum TestKind {
         SIM_TEST("@SimTest", Scope.BATCH, Scope.REPLAY, Scope.ANNOTATED, Scope.SIM_TEST),
+        PROPERTY("@SimProperty", Scope.REPLAY, Scope.ANNOTATED),
         ON_MACHINE("@OnMachine", Scope.ANNOTATED),
         EXISTING("-Dsim.all", Scope.BATCH, Scope.REPLAY, Scope.EXISTING_TESTS);
 

@@ -15,12 +15,17 @@ public final class FaultShrinking {
         Runner runner = variants.runner;
         Ended start = VariationShrinker.shrink(variants.share(30), whole);
         Shrunk shrunk = PlanShrinker.shrink(variants, start, threads);
+        Ended first = shrunk.run();
         // The further shrinkers often remove nothing, so they must leave most of the budget to the later stages.
         if (runner.plans().allowExperiments() && Simulator.of(whole.sim()).hasMachines()) {
             shrunk = AnchoredShrinker.improve(variants.share(40), start, shrunk);
         }
         if (runner.plans().allowExperiments() && whole.given() == null) {
             shrunk = SweepShrinker.improve(variants.share(50), shrunk.run()).orElse(shrunk);
+        }
+        if (!shrunk.run().equals(first) && shrunk.run().plan().listsOperations()) {
+            // Those shrinkers may have returned to all operations.
+            shrunk = PlanShrinker.shrink(variants, shrunk.run(), threads).from(shrunk.source());
         }
         return shrunk.run().equals(start) ? shrunk : withFewerVariations(variants, shrunk);
     }

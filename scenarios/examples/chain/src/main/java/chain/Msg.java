@@ -1,0 +1,34 @@
+package chain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ariadne.host.Host;
+
+/** One message. Keys and values must not contain white space or the characters "=", "," and "/". */
+public record Msg(Kind kind, long epoch, long number, String text) {
+    public enum Kind {
+        PING,
+        CONFIG,
+        SWAP,
+        GET,
+        RESULT,
+        ENTRY,
+        ACK,
+        NEED,
+        SNAPSHOT
+    }
+
+    void send(Host host, int to) {
+        host.send(to, toString().getBytes(UTF_8), kind.name());
+    }
+
+    public static Msg of(byte[] bytes) {
+        String[] parts = new String(bytes, UTF_8).split(" ", 4);
+        return new Msg(Kind.valueOf(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]), parts[3]);
+    }
+
+    @Override
+    public String toString() {
+        return kind + " " + epoch + " " + number + " " + text;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.ariadne.sim.harness;
+
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.nemesis.Knob;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** Keeps the operations of a history in the plan of a run, and gives their workload access to the run. The first word of an operation names its client. */
+@Internal
+public final class HistoryHarness {
+    private final Simulator simulator;
+    private final Set<String> clients = new TreeSet<>();
+    private final List<TimedOperation> operations = new ArrayList<>();
+    private final List<LongConsumer> starts = new ArrayList<>();
+
+    HistoryHarness(Simulator simulator) {
+        this.simulator = simulator;
+    }
+
+    public static HistoryHarness of(Sim sim) {
+        return sim.simulator.histories;
+    }
+
+    /** Adds a client machine with a numbered name, and returns that name. */
+    public String addClient(Client.Code code, Object testCode) {
+        String name = simulator.participants.nextClientName();
+        simulator.participants.client(name, code, testCode);
+        return name;
+    }
+
+    /** Runs an action when the next fault window opens, before the clients on machines start. It receives the window's length in nanoseconds. */
+    public void whenFaultsBegin(LongConsumer action) {
+        starts.add(action);
+    }
+
+    void faultsBegin(long windowNanos) {
+        starts.forEach(action -> action.accept(windowNanos));
+        starts.clear();
+    }
+
+    public boolean faultsAreActive() {
+        return simulator.participants.faultsAreActive();
+    }
+
+    /** Returns the time from which the run generates its operations. The given plan lists the earlier ones. */
+    public long generatesFrom() {
+        Plan given = simulator.faults.given;
+        return given.listsOperations() || !given.operations().isEmpty() ? simulator.spec.generatesFrom() : 0;
+    }
+
+    /** Declares a client, and returns the operations that the given plan lists for it. */
+    public List<TimedOperation> listedFor(String client) {
+        clients.add(client);
+        return simulator.faults.given.operations().stream()
+                .filter(line -> line.at() < generatesFrom() && clientOf(line).equals(client))
+                .toList();
+    }
+
+    private static String clientOf(TimedOperation line) {
+        int end = line.operation().indexOf(' ');
+        return end < 0 ? line.operation() : line.operation().substring(0, end);
+    }
+
+    public void addToPlan(TimedOperation line) {
+        operations.add(line);
+    }
+
+    /** Returns the plan of the run with its operations. */
+    Plan complete(Plan plan) {
+        operations.sort(Comparator.comparingLong(TimedOperation::at));
+        return clients.isEmpty()
+                ? plan
+                : plan.withKnob(Knob.LISTED_OPERATIONS, "true").withOperations(operations);
+    }
+
+    /** Describes an operation of the given plan whose client the test does not have. */
+    Optional<String> findUnusableLine() {
+        return simulator.faults.given.operations().stream()
+                .filter(line -> !clients.isEmpty() && !clients.contains(clientOf(line)))
+                .findFirst()
+                .map(line -> "The plan has an operation of " + clientOf(line) + ", but the clients are "
+                        + String.join(", ", clients) + ".");
+    }
+
+    public Error rejectPlan(String reason) {
+        return simulator.stop(Simulator.UNUSABLE_PLAN, reason);
+    }
+
+    /** Waits for the end of the final operations, and raises an alarm if the run's timeout passes first. */
+    public void awaitRecovery(BooleanSupplier isOver, Supplier<String> openOperations) {
+        Duration timeout = simulator.participants.timeout();
+        if (Waits.poll(simulator.sim, timeout, isOver)) {
+            return;
+        }
+        simulator.alarms.raiseFatal(
+                GenericCheck.RECOVERY,
+                "The system has not recovered within " + Waits.seconds(timeout) + " of the end of all faults."
+                        + openOperations.get() + Participants.TIMEOUT_REMEDY);
+        simulator.stopIfViolated();
+    }
+
+    /** Fails the run because of a programming error in a client. */
+    public void uncaught(String client, Throwable error) {
+        simulator.checks.violated(FailureType.UNCAUGHT.label, client + ": " + error, error);
+    }
+
+    public void notChecked(String text) {
+        simulator.notChecked(text);
+    }
+}
