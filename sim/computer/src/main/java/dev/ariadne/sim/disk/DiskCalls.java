@@ -2,7 +2,10 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Verify.verify;
 
+import com.google.common.base.Equivalence;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.TimedDiskFault.Kind;
 import dev.ariadne.sim.world.Variation;
@@ -437,6 +440,8 @@ final class DiskCalls {
             }
         }
         names.undoAfter(time);
+        boolean isTold = world.trace().isTold() && survival.isDrawn();
+        Map<String, SimFile> named = isTold ? names.byPath(false) : ImmutableMap.of();
         if (linux != null && crash == Crash.POWER_FAILURE) {
             names.replayJournal(time, survival);
             linux.remount(time);
@@ -454,10 +459,20 @@ final class DiskCalls {
                 lost.add(path + ": " + changes + (changes == 1 ? " change" : " changes") + " not synced");
             }
         });
+        if (isTold) {
+            addLostNames(Maps.difference(named, names.byPath(false), Equivalence.identity()));
+        }
         settledVersion = durableVersion(time) + 1;
         pendingSyncs.clear();
         clock.crashedAt(time);
         nextIncarnation();
+    }
+
+    private void addLostNames(MapDifference<String, SimFile> files) {
+        String reason = ", which was not synced";
+        files.entriesOnlyOnLeft().keySet().forEach(path -> lost.add(path + ": its name" + reason));
+        files.entriesDiffering().keySet().forEach(path -> lost.add(path + ": its replacement" + reason));
+        files.entriesOnlyOnRight().keySet().forEach(path -> lost.add(path + ": the removal of its name" + reason));
     }
 
     /** See {@link SimDisk#durableVersion}. */

@@ -163,7 +163,7 @@ public final class Supervisor {
             world.trace()
                     .recordLifecycle(
                             world.now(), EventKind.CRASH, id, process.disk().digest(), ended);
-            process.disk().lostLast().forEach(what -> world.trace().tell(world.now(), EventKind.LOST, id, id, what));
+            tellLosses(process);
             listener.crashed(process, crash);
         } else if (crash == Crash.POWER_FAILURE) {
             losePower(process);
@@ -326,6 +326,13 @@ public final class Supervisor {
                         Crash.POWER_FAILURE,
                         world.draws("disk.crash.down", process.id(), process.incarnations()));
         world.trace().tell(world.now(), EventKind.POWER_LOSS, process.id(), process.id(), "while down");
+        tellLosses(process);
+    }
+
+    private void tellLosses(SimProcess process) {
+        for (String what : process.disk().lostLast()) {
+            world.trace().tell(world.now(), EventKind.LOST, process.id(), process.id(), what);
+        }
     }
 
     private void clockChanged(SimProcess process, String kind, long value) {

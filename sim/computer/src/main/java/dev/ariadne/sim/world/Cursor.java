@@ -76,11 +76,14 @@ public final class Cursor {
 
     /** The end time, digest and trace lines of a job. There are no lines unless the run is traced. */
     public record Notes(long end, long digest, List<Line> lines) {
-        /** Reports the trace lines of an aborted job up to the given time. The crash undoes all effects of that job. */
+        /** Reports the trace lines of a job up to the time of a crash. A call ends when the next one begins. */
         public void tellUntil(long time, Trace trace, long subject) {
-            for (Line line : lines) {
-                if (line.time() <= time) {
-                    trace.tell(line.time(), EventKind.UNDONE, subject, subject, line.kind() + " " + line.text());
+            for (int i = 0; i < lines.size() && lines.get(i).time() <= time; i++) {
+                Line line = lines.get(i);
+                if ((i + 1 < lines.size() ? lines.get(i + 1).time() : end) <= time) {
+                    trace.tell(line.time(), line.kind(), subject, subject, line.text());
+                } else {
+                    trace.tell(line.time(), EventKind.INTERRUPTED, subject, subject, line.kind() + " " + line.text());
                 }
             }
         }

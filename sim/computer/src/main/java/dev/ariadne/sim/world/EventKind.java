@@ -59,16 +59,22 @@ public enum EventKind {
     READ("read"),
     WRITE("write"),
     SYNC("sync"),
+    SYNC_DIRECTORY("sync-dir"),
+    CREATE("create"),
+    RENAME("rename"),
+    DELETE("delete"),
     /** A crash discards data. */
     LOST("lost"),
-    /** A crash aborts the job that made a disk call. */
-    UNDONE("undone"),
+    /** A crash happens during a disk call. */
+    INTERRUPTED("interrupted"),
     /** The test reads a file. The text is its path. */
     INSPECT("inspect"),
 
     // The operations of a client.
     INVOKE("invoke"),
     OUTCOME("outcome"),
+    /** An invocation or a completion of a contradicting operation. Only reports have such events. */
+    OPERATION("operation"),
 
     // The whole run.
     /** A fault begins. The event's value is the fault. */

@@ -10,7 +10,10 @@ import dev.ariadne.sim.network.Latency;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.SimProcess.State;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Timer;
+import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +28,8 @@ class SupervisorTest {
     /** Every disk call takes 100 to 200 ns, and every sync takes 1000 to 2000 ns. */
     private static final DiskTiming TIMING = new DiskTiming(100, 100, 100, 0, 1000, 0, 0);
 
-    private final World world = new World(1);
+    private final Chronicle chronicle = new Chronicle();
+    private final World world = new World(1, new Trace(chronicle));
     private final SimNetwork network = new SimNetwork(world);
     private final List<String> told = new ArrayList<>();
     private final Supervisor supervisor = new Supervisor(world, network, new Told());
@@ -75,6 +79,64 @@ class SupervisorTest {
 
     private Booted receiver() {
         return (from, message) -> note("message");
+    }
+
+    private List<String> eventsOf(EventKind... kinds) {
+        return chronicle.events().stream()
+                .filter(event -> event.isAnyOf(kinds))
+                .map(event -> event.kind() + " " + event.text())
+                .toList();
+    }
+
+    // The trace of a crash.
+
+    @Test
+    void only_the_disk_call_in_flight_is_traced_as_interrupted() {
+        start(host -> {
+            Consumer<String> worker = host.startActor(
+                    "disk",
+                    (List<String> jobs, Consumer<String> results) -> {
+                        try (DiskFile file = host.disk().create("f")) {
+                            file.write(0, ByteBuffer.allocate(1));
+                            results.accept("written");
+                            file.sync();
+                        } catch (IOException e) {
+                            throw host.halt(e.toString());
+                        }
+                    },
+                    this::note);
+            host.after(0, () -> worker.accept("job"));
+            return receiver();
+        });
+        world.runUntil(() -> !happened.isEmpty(), 1_000_000_000, 100);
+
+        supervisor.crash(0, Crash.PROCESS_KILL);
+
+        assertThat(eventsOf(EventKind.WRITE, EventKind.SYNC, EventKind.INTERRUPTED))
+                .containsExactly("write f", "interrupted sync f");
+    }
+
+    @Test
+    void power_loss_traces_each_name_that_it_discards_even_if_the_process_is_down() throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (int id = 0; id < 8; id++) {
+            SimProcess process = supervisor.add(
+                    id,
+                    host -> {
+                        host.disk().create("f" + host.id()).sync();
+                        return receiver();
+                    },
+                    TIMING);
+            supervisor.start(id);
+            world.runUntil(world.now() + 1_000_000);
+            supervisor.crash(id, Crash.PROCESS_KILL);
+            supervisor.crash(id, Crash.POWER_FAILURE);
+            if (process.disk().list().isEmpty()) {
+                missing.add("lost f" + id + ": its name, which was not synced");
+            }
+        }
+
+        assertThat(eventsOf(EventKind.LOST)).isNotEmpty().isEqualTo(missing);
     }
 
     // Booting.

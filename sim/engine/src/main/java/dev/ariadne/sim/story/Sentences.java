@@ -69,7 +69,8 @@ public final class Sentences {
             case OUTCOME -> "receives: " + text;
             case WRITE -> "writes " + event.text();
             case SYNC -> "syncs " + event.text();
-            case UNDONE -> "undone by the crash: " + event.text();
+            case INTERRUPTED -> "interrupted by the crash: " + event.text();
+            case OPERATION -> event.text();
             case TIMER -> "a timer fires";
             case VIOLATION -> "BROKEN " + event.failedCheck().name();
             default -> event.kind() + (text.isEmpty() ? "" : " " + text);
