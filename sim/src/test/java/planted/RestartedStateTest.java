@@ -3,8 +3,8 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
-import dev.ariadne.sim.engine.cause.Cause;
 import dev.ariadne.sim.engine.cause.RestartedState;
+import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
@@ -15,23 +15,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import services.Runs;
 
-/** Checks which variable {@link RestartedState} blames, and how many runs that takes. */
+/** Checks which variable {@link RestartedState} names, and how many runs that takes. */
 class RestartedStateTest {
     private final List<Sim> reruns = new ArrayList<>();
 
-    private Optional<Cause> find(Class<?> bugs, String method, long seed) {
+    private Optional<Section> find(Class<?> bugs, String method, long seed) {
         Runs runs = new Runs(bugs);
         Chronicle failing = new Chronicle();
         Sim original = runs.seed(method, seed, new Trace(failing));
         assertThat(original.violation()).isNotNull();
-        Optional<Cause> cause = RestartedState.find(failing, TracedRun.reruns(runs.owner(), method, seed, reruns::add));
+        Optional<Section> section =
+                RestartedState.find(failing, TracedRun.reruns(runs.owner(), method, seed, reruns::add));
         assertThat(reruns.stream().limit(1))
                 .as("the run that only observes")
                 .allSatisfy(survey -> assertThat(Plays.hash(survey)).isEqualTo(Plays.hash(original)));
-        return cause;
+        return section;
     }
 
-    private Optional<Cause> find(String method) {
+    private Optional<Section> find(String method) {
         return find(LostStateBugs.class, method, 1);
     }
 
@@ -48,33 +49,32 @@ class RestartedStateTest {
             assertThat(++seed).isLessThan(100);
         }
 
-        Cause cause = find(UnpatternedBugs.class, "counter_in_memory", seed).orElseThrow();
+        Section section = find(UnpatternedBugs.class, "counter_in_memory", seed).orElseThrow();
 
-        assertThat(cause.summary())
-                .isEqualTo("The restart of ids lost the contents of NEXT, which "
-                        + SourceLines.of(UnpatternedBugs.class, "counter") + " changes only in memory.");
+        assertThat(section.heading()).isEqualTo("The run passes if Ariadne keeps NEXT across the restart of ids:");
+        assertThat(section.lines().get(0)).contains(SourceLines.of(UnpatternedBugs.class, "counter"));
         assertThat(reruns).hasSize(2);
     }
 
     @Test
     void field_of_a_long_lived_object_is_named_with_its_last_change_and_first_use() {
-        List<String> details = find("field_of_a_component").orElseThrow().details();
+        List<String> details = find("field_of_a_component").orElseThrow().lines();
 
         assertThat(details.stream().map(detail -> detail.replaceFirst("^at [\\d.]+ s, ", "")))
                 .containsExactly(
                         line("login") + " last changed user, to \"ada\"",
                         line("user") + " first used user after the restart, and found null",
-                        "confirmed: the run passes if Ariadne keeps user across the restart");
+                        "Either user must be durable, or the code that runs after its loss has a bug.");
     }
 
     @Test
     void collection_in_a_local_variable_is_named_instead_of_a_harmless_counter() {
-        assertThat(find("set_in_a_local_variable").orElseThrow().summary())
-                .contains("lost the contents of seen, which " + line("seen"));
+        assertThat(find("set_in_a_local_variable").orElseThrow().lines().get(0))
+                .contains(line("seen") + " last changed seen");
     }
 
     @Test
-    void lost_counter_is_no_cause_if_the_run_fails_with_its_value_too() {
+    void lost_counter_is_not_named_if_the_run_fails_with_its_value_too() {
         assertThat(find("harmless_counter")).isEmpty();
         assertThat(reruns).hasSize(2);
     }

@@ -43,7 +43,6 @@ public record Cause(
         MIXED_VERSIONS,
 
         INTERRUPTION,
-        LOST_STATE,
     }
 
     public Cause {

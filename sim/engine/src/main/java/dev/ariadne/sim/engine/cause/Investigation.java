@@ -42,6 +42,7 @@ public final class Investigation {
     private final Optional<Cause> switches;
     private Optional<Cause> cause = Optional.empty();
     private Optional<Cause> anomaly = Optional.empty();
+    private Optional<Section> lostState = Optional.empty();
 
     private Investigation(
             Chronicle run, Plan plan, Optional<Cause> switches, Reruns reruns, SourceFile.Finder sources) {
@@ -91,10 +92,8 @@ public final class Investigation {
     private void testHypotheses() {
         List<Cause> patterns = Patterns.of(run);
         cause = switches.filter(Cause::concernsFailure)
-                .or(() -> interventions
-                        .confirm(patterns)
-                        .or(() -> RestartedState.find(run, reruns))
-                        .filter(this::survivesControl));
+                .or(() -> interventions.confirm(patterns).filter(this::survivesControl));
+        lostState = cause.isPresent() ? Optional.empty() : RestartedState.find(run, reruns);
         anomaly = patterns.stream()
                 .filter(pattern -> ANOMALIES.contains(pattern.kind()))
                 .findFirst()
@@ -119,9 +118,9 @@ public final class Investigation {
                                 Patterns.inVariant(each.undisturbed).stream().anyMatch(other -> other.kind() == kind));
     }
 
-    /** Returns whether a cause is confirmed, or a server has seen an anomaly. */
+    /** Returns whether a cause is confirmed, a server has seen an anomaly, or the failure needs a loss of state. */
     public boolean isExplained() {
-        return cause.isPresent() || anomaly.isPresent();
+        return cause.isPresent() || anomaly.isPresent() || lostState.isPresent();
     }
 
     /**
@@ -139,7 +138,7 @@ public final class Investigation {
         }
         Optional<Conclusion.PassingRun> passing =
                 unswitched.or(() -> experiments.stream().findFirst().map(Experiment::nearest));
-        Optional<Cause> confirmed = cause.or(interventions::halfDoneOperation);
+        Optional<Cause> confirmed = lostState.isPresent() ? cause : cause.or(interventions::halfDoneOperation);
 
         Map<ListedFault, List<String>> notes = new LinkedHashMap<>();
         List<String> results = new ArrayList<>();
@@ -197,6 +196,7 @@ public final class Investigation {
                     .or(() -> FirstDifference.find(run, last.undisturbed, last.fault))
                     .ifPresent(sections::add);
         }
+        lostState.ifPresent(sections::add);
         anomaly.ifPresent(seen -> sections.add(Section.of(Section.Kind.ANOMALY, "Anomaly:", seen)));
         switches.filter(found -> !found.concernsFailure())
                 .ifPresent(found ->

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Names a variable whose value a restart lost, if the run passes when the next process receives that value. */
+/**
+ * Names a variable whose value a restart lost, if the run passes when the next process receives that value. The result is evidence and never a cause.
+ * A cache or a failure detector loses its state by design, and no experiment shows whether a program should have saved a variable.
+ */
 public final class RestartedState {
     /** Each variable costs one run, in addition to the run that finds the variables. */
     private static final int VARIABLES_MAX = 5;
@@ -26,7 +29,7 @@ public final class RestartedState {
 
     private RestartedState() {}
 
-    public static Optional<Cause> find(Chronicle failing, Reruns reruns) {
+    public static Optional<Section> find(Chronicle failing, Reruns reruns) {
         if (!hasRestartedProgram(failing)) {
             return Optional.empty();
         }
@@ -92,23 +95,18 @@ public final class RestartedState {
                 .toList();
     }
 
-    private static Cause describe(StateLoss loss, String machine) {
+    private static Section describe(StateLoss loss, String machine) {
         String name = loss.variable().name();
-        return new Cause(
-                        Cause.Kind.LOST_STATE,
-                        loss.variable().machine(),
-                        loss.restart(),
-                        "The restart of " + machine + " lost the contents of " + name + ", which "
-                                + loss.lastChange().place() + " changes only in memory.",
-                        List.of(
-                                describe(loss.lastChange(), "last changed " + name + ", to", loss.lostValue()),
-                                describe(
-                                        loss.firstUse(),
-                                        "first used " + name + " after the restart, and found",
-                                        loss.newValue())),
-                        List.of(),
-                        true)
-                .confirmedBy("Ariadne keeps " + name + " across the restart");
+        return new Section(
+                Section.Kind.LOST_STATE,
+                "The run passes if Ariadne keeps " + name + " across the restart of " + machine + ":",
+                List.of(
+                        describe(loss.lastChange(), "last changed " + name + ", to", loss.lostValue()),
+                        describe(
+                                loss.firstUse(),
+                                "first used " + name + " after the restart, and found",
+                                loss.newValue()),
+                        "Either " + name + " must be durable, or the code that runs after its loss has a bug."));
     }
 
     private static String describe(StateLoss.Use use, String action, String value) {

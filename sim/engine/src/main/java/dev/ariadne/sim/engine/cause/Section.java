@@ -33,6 +33,8 @@ public record Section(
         VALUE,
         DIFFERENCES,
         ANOMALY,
+        /** A variable whose loss in a restart the failure needs. */
+        LOST_STATE,
         SWITCHES,
         CAUSE,
         /** Advice, or a limit of the report. */

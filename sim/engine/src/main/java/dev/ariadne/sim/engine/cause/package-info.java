@@ -4,8 +4,8 @@
  *
  * <p><em>Evidence</em> is what happened: the stacks, the history of the failing operation or value, and the facts that a passing variant lacks. It
  * needs no confirmation, because it claims nothing. A <em>cause</em> claims that one effect of a fault led to the failure. One fault has many effects,
- * most of which are harmless, so removing the fault confirms none of them. {@code Patterns} only proposes hypotheses. {@code Interventions},
- * {@code RestartedState} and {@code Races} then change that one effect, and the run must pass.
+ * most of which are harmless, so removing the fault confirms none of them. {@code Patterns} only proposes hypotheses. {@code Interventions}
+ * and {@code Races} then change that one effect, and the run must pass.
  *
  * <p>The observations have limits.
  * Writes to a memory-mapped file are attributed to the line that called {@code map}. Only {@code BufferedOutputStream}, {@code
