@@ -243,17 +243,19 @@ public final class Recorder {
     public synchronized int invoke(
             long process, @Nullable Object key, String function, @Nullable Object input, long nanos) {
         Moment now = new Moment(events++, nanos);
-        operations.add(new Operation(process, key, function, input, Outcome.UNKNOWN, null, now, null));
-        RecorderListener.report("INVOKE");
+        Operation operation = new Operation(process, key, function, input, Outcome.UNKNOWN, null, now, null);
+        operations.add(operation);
+        RecorderListener.report("INVOKE", operation, now);
         return operations.size() - 1;
     }
 
     /** Records the completion of operation {@code id}. The output must be null unless the outcome is {@code OK}. */
     public synchronized void complete(int id, Outcome outcome, @Nullable Object output, long nanos) {
         Operation open = open(id);
-        operations.set(id, open.like(open.key(), open.input(), outcome, output, new Moment(events, nanos)));
+        Moment now = new Moment(events, nanos);
+        operations.set(id, open.like(open.key(), open.input(), outcome, output, now));
         events++;
-        RecorderListener.report(outcome.name());
+        RecorderListener.report(outcome.name(), open, now);
     }
 
     private Operation open(int id) {

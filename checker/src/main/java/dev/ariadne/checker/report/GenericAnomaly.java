@@ -41,7 +41,7 @@ final class GenericAnomaly<S> {
         }
         Operation first = core.operations().get(0);
         if (others == 1 && first.deadline() < failing.invoked().event()) {
-            Kind kind = model.readOnly(failing) ? Kind.STALE_READ : Kind.CONTRADICTION;
+            Kind kind = MissedEffect.kindOf(model, all, first, failing);
             return new Anomaly(
                     kind,
                     Labels.subject(failing) + " is possible only without " + Labels.subject(first)

@@ -21,7 +21,20 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * {@link Model#partitions} is checked separately.
  */
 public final class LinearizabilityChecker {
+    private static volatile VerdictListener listener = (model, history, verdict) -> {};
+
+    /** Lets a test framework observe the verdicts of {@link #check(Model, History, Limits)}, on the calling thread. */
+    @Internal
+    public interface VerdictListener {
+        void checked(Model<?> model, History history, Verdict verdict);
+    }
+
     private LinearizabilityChecker() {}
+
+    @Internal
+    public static void listenWith(VerdictListener replacement) {
+        listener = replacement;
+    }
 
     /**
      * Checks a history, with the same results as {@code ariadne check}. The answer is unknown if no read has succeeded.
@@ -30,7 +43,7 @@ public final class LinearizabilityChecker {
      *     the {@linkplain dev.ariadne.checker.model.ModelOptions.NilRead#UNSTATED unstated meaning} of a nil read
      */
     public static Verdict check(Model<?> model, History history, Limits limits) {
-        return NilReads.check(
+        Verdict result = NilReads.check(
                 model,
                 history,
                 each -> {
@@ -38,6 +51,8 @@ public final class LinearizabilityChecker {
                     return check(new AutoEngine(), partitions, limits, 1).about(history, partitions);
                 },
                 verdict -> verdict.isVacuous() ? Answer.LINEARIZABLE : verdict.answer());
+        listener.checked(model, history, result);
+        return result;
     }
 
     /**

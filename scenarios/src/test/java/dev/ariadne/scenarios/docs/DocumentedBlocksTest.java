@@ -119,6 +119,7 @@ class DocumentedBlocksTest {
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     database-service.md | mvn package | by hand
                     failures.md | Assertion failed | by hand
+                    reports.md | The contradicting operations | by hand
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
                     store-steps.md | Check "ReadQuorum" | ExplainedBugsTest
                     failures.md | mvn test | by hand

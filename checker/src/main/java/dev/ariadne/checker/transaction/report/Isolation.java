@@ -7,12 +7,15 @@ import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.report.AssertionMessages;
+import dev.ariadne.checker.report.SimulatorLink;
 import dev.ariadne.checker.transaction.history.ObjectKind;
+import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.history.TransactionReader;
 import dev.ariadne.checker.transaction.isolation.IsolationChecker;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.model.Decision;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Asserts that recorded transactions satisfy an isolation level. The check runs on the calling thread and is deterministic. */
 public final class Isolation {
@@ -29,6 +32,7 @@ public final class Isolation {
         ObjectKind kind = kind(history);
         IsolationReport report =
                 new IsolationReport(IsolationChecker.check(TransactionReader.of(history, kind), level));
+        SimulatorLink.checked(history, !report.shown.isEmpty(), () -> explain(report));
         if (report.decision() == Decision.BROKEN) {
             throw new AssertionError("The history is " + report.headline() + ".\n" + report.text() + report.strongest()
                     + "\n" + recorder);
@@ -41,6 +45,20 @@ public final class Isolation {
                     + ": the search ran out of steps.\n" + recorder
                     + "\nAppend to lists instead of writing registers, or record fewer transactions.");
         }
+    }
+
+    /** Describes the report's first anomaly, which is complete when the last of its transactions ends. */
+    private static SimulatorLink.Explanation explain(IsolationReport report) {
+        TransactionHistory history = report.verdict.history();
+        List<Integer> transactions = report.shown.get(0).occurrence().transactions();
+        return new SimulatorLink.Explanation(
+                transactions.stream().map(history::invoked).collect(Collectors.toSet()),
+                transactions.stream()
+                        .filter(history::ok)
+                        .mapToInt(history::ended)
+                        .max()
+                        .orElse(-1),
+                report.html("The clients"));
     }
 
     /** Infers from the steps whether the keys are lists or registers. */

@@ -9,6 +9,7 @@ import dev.ariadne.sim.hook.process.SignalHooks;
 import dev.ariadne.sim.hook.thread.ThreadGroupHooks;
 import dev.ariadne.sim.loading.ProgramSpace;
 import dev.ariadne.sim.network.SimNetwork;
+import dev.ariadne.sim.observe.HistoryLog;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
@@ -106,7 +107,7 @@ final class MachineProcess extends JdkState implements Booted {
                     .ifPresent(machine.machines().listener()::differs);
         }
         listener = machine.machines().listener().started(new RunningProcess(this));
-        statics().put(RecordedOperations.KEY, machine.machines().recorded);
+        statics().put(HistoryLog.KEY, machine.machines().recorded.listenerOf(host.id()));
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startNanos = host.worldNow();

@@ -1,40 +1,29 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.hook.Guest;
-import java.util.function.Consumer;
+import dev.ariadne.sim.observe.HistoryLog;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the operations that the machines of one run pass to the checker's {@code Recorder}, if the test uses that library. */
 final class RecordedOperations {
-    /** The key of the run's counter in {@link Guest#statics}. */
-    static final String KEY = "recorded operations";
-
-    static {
-        Consumer<String> listener = RecordedOperations::count;
-        try {
-            Class.forName("dev.ariadne.checker.history.RecorderListener")
-                    .getMethod("set", Consumer.class)
-                    .invoke(null, listener);
-        } catch (ClassNotFoundException expected) {
-            // The checker is optional.
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("ariadne-checker and ariadne-sim must have the same version", e);
-        }
-    }
+    /** Null unless the run is traced. */
+    private final @Nullable HistoryLog log = HistoryLog.current();
 
     private long invoked;
     private long succeeded;
     private long failed;
 
-    private static void count(String event) {
-        Guest guest = Guest.current();
-        if (guest != null && !guest.isKilled() && guest.statics().get(KEY) instanceof RecordedOperations counter) {
+    HistoryLog.MachineListener listenerOf(int machine) {
+        return (event, value) -> {
             switch (event) {
-                case "INVOKE" -> counter.invoked++;
-                case "OK" -> counter.succeeded++;
-                case "FAIL" -> counter.failed++;
-                default -> {} // an operation is indeterminate from its invocation on
+                case "INVOKE" -> invoked++;
+                case "OK" -> succeeded++;
+                case "FAIL" -> failed++;
+                default -> {} // an operation is indeterminate from its invocation on, and a verdict is not an operation
             }
-        }
+            if (log != null) {
+                log.add(event, value, machine, Thread.currentThread().getName());
+            }
+        };
     }
 
     RecordedCounts counts() {

@@ -35,6 +35,9 @@ public final class Chronicle {
     /** A timer that has fired. It becomes an event only if it has an effect. */
     private @Nullable Event ringing;
 
+    /** The process whose code the current task runs, or zero. */
+    private long running;
+
     private final List<Activity> activities = new ArrayList<>();
 
     /** The simulator's own listeners, which derive activities from events. */
@@ -137,6 +140,11 @@ public final class Chronicle {
         return change == null ? cause : change.number();
     }
 
+    /** Returns the process that is booting or handling an event, or zero if the test's own code is running. */
+    public long runningProcess() {
+        return running;
+    }
+
     void tell(long time, String kind, long subject, long object, String text, @Nullable Object value) {
         Event rung = ringing;
         if (rung != null) {
@@ -145,6 +153,7 @@ public final class Chronicle {
         }
         int why = change != null && change.subject() == subject ? change.number() : cause;
         Event event = add(new Event(events.size() + 1, why, time, kind, subject, object, text, value));
+        running = event.is(EventKind.START) ? subject : running;
         if (isChange(event)) {
             change = event;
         } else if (event.type().beginsTask()) {
@@ -154,6 +163,7 @@ public final class Chronicle {
     }
 
     void mark(long time, String kind, long subject) {
+        running = subject;
         if (EventKind.of(kind) == EventKind.TIMER) {
             ringing = new Event(events.size() + 1, cause, time, kind, subject, subject, "");
         }
@@ -204,7 +214,9 @@ public final class Chronicle {
         return () -> {
             ringing = null;
             continueFrom(why);
+            running = 0;
             event.run();
+            running = 0;
         };
     }
 }

@@ -420,8 +420,8 @@ public final class Trace {
         }
     }
 
-    @Nullable
-    Chronicle chronicle() {
+    @Internal
+    public @Nullable Chronicle chronicle() {
         return chronicle;
     }
 

@@ -8,6 +8,7 @@ import dev.ariadne.sim.engine.cause.DisputedValues;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.engine.cause.SourceFile;
+import dev.ariadne.sim.observe.Contradiction;
 import dev.ariadne.sim.observe.ThreadState;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
@@ -161,7 +162,7 @@ public final class Page {
         wrong.ifPresent(data -> out.append(wrongData(data.parts())));
         out.append("<div id=\"top\"><div id=\"findings\">\n");
         if (wrong.isEmpty()) {
-            run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
+            run.violation().ifPresent(end -> out.append(broken(violation(end))));
         }
         evidence.forEach(section -> out.append(section(section)));
         cause.ifPresent(confirmed -> out.append(cause(confirmed)));
@@ -191,6 +192,13 @@ public final class Page {
             throw new UncheckedIOException(e);
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    /** The indented lines of the checker's message are a chart of characters, so they must not wrap. */
+    private String broken(String message) {
+        return run.attachments(Contradiction.class).isEmpty()
+                ? paragraph("broken", message)
+                : paragraph("broken chart", message).replaceAll("(?m)^  [^<\\n]*", "<span>$0</span>");
     }
 
     private String violation(Event end) {
@@ -284,7 +292,10 @@ public final class Page {
         DifferingEntries divergence =
                 comparison == null ? DifferingEntries.NONE : DifferingEntries.of(run, comparison.other);
         Timeline all = Timeline.of(run, Section.keyActivities(evidence, cause), title, divergence.first());
-        Timeline timeline = run.violation().isPresent() ? all : all.withStepsOfPassingRun();
+        Optional<ContradictionSteps> contradiction = ContradictionSteps.of(run);
+        Timeline timeline = run.violation().isPresent()
+                ? contradiction.map(steps -> steps.addTo(all)).orElse(all)
+                : all.withStepsOfPassingRun();
         RunData columns = new RunData(run, timeline);
         List<Timeline> timelines = new ArrayList<>(List.of(timeline));
         Map<String, Object> data = new LinkedHashMap<>();
@@ -307,6 +318,9 @@ public final class Page {
                 run.violation().isPresent()
                         ? 0
                         : all.mainEntries().size() - timeline.steps().size());
+        data.put(
+                "impossible",
+                columns.index(contradiction.map(ContradictionSteps::impossible).orElse(null)));
         data.put("perfetto", perfettoFile);
         return json("data", data) + otherElement;
     }

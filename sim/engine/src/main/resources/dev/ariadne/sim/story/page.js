@@ -216,6 +216,8 @@ class Chart {
   }
   get scale() { return axis.scale; }
   get view() { return axis.view; }
+  /** Returns whether an event is the failure, or the result that the checker has rejected. */
+  isWrong(i) { return i === this.run.violation || (this === charts[0] && i === data.impossible); }
   place(i) { return this.scale.placeOf(this.run, i); }
   x(place) { return (place - this.view[0]) / (this.view[1] - this.view[0]) * this.width; }
   timeAt(x) { return this.scale.time(this.view[0] + x / this.width * (this.view[1] - this.view[0])); }
@@ -346,8 +348,8 @@ class Chart {
     const texts = i => [run.faultLabels[i] || run.text(i), run.line(i)];
     for (const lane of run.lanes) labels.add([lane.name], 4, lane.y - 10, {colour: colour.ink, isBold: true});
     for (const i of run.difference < 0 || run.sliceAt.has(run.difference) || !isComparing() ? run.slice : [...run.slice, run.difference]) {
-      const x = this.x(this.place(i)), ink = i === run.violation ? colour.bad : colour.ink;
-      if (x < 0 || x > this.width || (!run.programs && run.lane(i))) continue;
+      const x = this.x(this.place(i)), ink = this.isWrong(i) ? colour.bad : colour.ink;
+      if (x < 0 || x > this.width || (!run.programs && run.lane(i) && run.kind(i) !== 'operation')) continue;
       labels.addBeside(texts(i), x, run.middle(i), RADIUS + 4, {colour: ink, isBoxed: true, event: i});
     }
     for (const lane of run.lanes) {
@@ -467,7 +469,7 @@ class Chart {
   }
   drawSlice(pen, colour) {
     const run = this.run, centre = i => [this.x(this.place(i)), run.middle(i)];
-    const colourOf = i => i === run.violation ? colour.bad : run.kind(i) === 'nemesis' ? colour.fault : colour.accent;
+    const colourOf = i => this.isWrong(i) ? colour.bad : run.kind(i) === 'nemesis' ? colour.fault : colour.accent;
     pen.lineWidth = 2;
     run.slice.forEach((i, at) => {
       if (MESSAGES.has(run.kind(i))) {
@@ -641,7 +643,7 @@ function button(chart, i, number) {
   source.className = 'source';
   source.textContent = run.source(i).split('\n')[0];
   text.append(at, run.text(i), source);
-  if (i === run.violation) item.className = 'end';
+  if (chart.isWrong(i)) item.className = 'end';
   press.append(mark, text);
   press.addEventListener('click', () => select(chart, i));
   item.append(press);
@@ -746,7 +748,7 @@ function search(by) {
 function selectEnd() {
   chosen.chart = charts[0];
   chosen.event = -1;
-  if (axis.run.violation >= 0) select(charts[0], axis.run.violation); else selectTime(charts[0], axis.run.end);
+  if (axis.run.violation >= 0) select(charts[0], data.impossible >= 0 ? data.impossible : axis.run.violation); else selectTime(charts[0], axis.run.end);
 }
 
 // The panel shows the source of the cause first.
@@ -760,6 +762,7 @@ $('steps').replaceChildren(...axis.run.slice.map((i, at) => {
   return item;
 }));
 $('steps').parentElement.hidden = !charts[0].run.slice.length;
+$('steps').classList.toggle('long', axis.run.violation < 0);
 $('omitted').hidden = !data.omittedSteps;
 $('omitted').textContent = `The list omits ${data.omittedSteps.toLocaleString('en')} later steps. The chart and the search have them.`;
 $('even').setAttribute('aria-pressed', axis.isSpread);

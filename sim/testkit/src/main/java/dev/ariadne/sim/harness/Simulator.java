@@ -36,6 +36,7 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.SimNetwork;
+import dev.ariadne.sim.observe.HistoryLog;
 import dev.ariadne.sim.process.Buggify;
 import dev.ariadne.sim.process.Supervisor;
 import dev.ariadne.sim.schedule.Schedule;
@@ -205,7 +206,7 @@ public final class Simulator {
         simulator.alarms.stopAt(stopCondition == null ? null : seen -> stopCondition.test(simulator.sim, seen));
         simulator.effects.reference = new EffectsReference.Checking(
                 workload -> references.effectsOf(workload, simulation, budget, simulator.faults.picks, loader));
-        return simulator.play(simulation);
+        return HistoryLog.during(simulator.world, () -> simulator.play(simulation));
     }
 
     /** Performs a reference run. Its measurements are incomplete if the test fails in that run. */
@@ -215,7 +216,7 @@ public final class Simulator {
         simulator.schedule.onlyPreempt();
         simulator.alarms.settings.mute(true);
         simulator.alarms.stopAt(any -> false); // the team may have accepted the failed assertion of an operation
-        simulator.play(simulation);
+        HistoryLog.during(simulator.world, () -> simulator.play(simulation));
         return simulator;
     }
 
@@ -281,6 +282,10 @@ public final class Simulator {
             schedule.coverage().stream()
                     .sorted(Comparator.comparingLong(SiteCoverage::firstNanos))
                     .forEach(site -> signals.reach(site.firstNanos(), "site " + site.site()));
+        }
+        HistoryLog history = HistoryLog.current();
+        if (history != null && checks.violation() != null) {
+            history.explainFailureAt(checks.violation().at());
         }
         close();
 

@@ -37,6 +37,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.story.ContradictionSteps;
 import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
@@ -401,10 +402,16 @@ public final class Diagnoser {
         }
         evidence.addAll(new PlanSections(whole, shrunk, shown, shrinkingLimit())
                 .list(runner, traced.chronicle(), conclusion.faultNotes()));
+        Optional<Section> contradiction = ContradictionSteps.of(traced.chronicle())
+                .filter(any -> failsAgain)
+                .map(ContradictionSteps::section);
+        contradiction.ifPresent(evidence::add);
         evidence.addAll(conclusion.evidence());
         List<Section> remarks = new ArrayList<>();
         if (failsAgain) {
-            examined.stacksOfRace().or(examined::lastEvents).ifPresent(evidence::add);
+            if (contradiction.isEmpty()) {
+                examined.stacksOfRace().or(examined::lastEvents).ifPresent(evidence::add);
+            }
             adviceOnOutages(shown.asEnded().sim()).ifPresent(remarks::add);
             PlanSections.ofDenseRun(shown.asEnded()).ifPresent(remarks::add);
             PlanSections.ofBriefRun(shown.plan()).ifPresent(remarks::add);

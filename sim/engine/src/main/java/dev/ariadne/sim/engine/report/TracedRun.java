@@ -12,6 +12,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.observe.Contradiction;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.text.Abbreviation;
@@ -76,7 +77,12 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
             page.withNotes(ended.sim().warnings());
             page.withHistory(Simulator.of(ended.sim())
                     .attachments()
-                    .getOrDefault(HISTORY_PAGE, () -> "")
+                    .getOrDefault(
+                            HISTORY_PAGE,
+                            () -> chronicle.attachments(Contradiction.class).stream()
+                                    .map(Contradiction::page)
+                                    .findFirst()
+                                    .orElse(""))
                     .get());
         }
         return new TracedRun(result, chronicle, page, Map.of());
