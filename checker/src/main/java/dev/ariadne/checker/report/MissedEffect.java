@@ -50,7 +50,7 @@ final class MissedEffect<S> {
                     : Kind.STALE_READ;
         }
         // An object without reads, such as a lock or a queue, has no writes in the usual sense.
-        return !effect.isRead(missed) && all.stream().anyMatch(effect::isRead) ? Kind.LOST_WRITE : Kind.CONTRADICTION;
+        return all.stream().anyMatch(effect::isRead) ? Kind.LOST_WRITE : Kind.CONTRADICTION;
     }
 
     /** A model need not declare its reads, so an operation also counts as a read if it changes none of the tried states. */

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
@@ -63,9 +62,19 @@ public final class SimulatorLink {
     private static Explanation explain(Model<?> model, History history, Verdict verdict) {
         Report report = Report.of("The clients", model.getClass().getSimpleName(), model, history, verdict);
         Finding finding = Objects.requireNonNull(report.parts.get(0).finding());
-        Set<Integer> invocations = Stream.concat(finding.core().operations().stream(), finding.related().stream())
-                .map(operation -> operation.invoked().event())
-                .collect(Collectors.toSet());
+        List<Operation> shown = new ArrayList<>(finding.core().operations());
+        shown.addAll(finding.related());
+        if (shown.stream().allMatch(operation -> operation.input() == null)) {
+            // Two reads can contradict each other, and then the write of the first value may be what went wrong.
+            Operation read = shown.get(0);
+            report.parts.get(0).operations().stream()
+                    .filter(each -> each.invoked().event() < read.deadline())
+                    .filter(each -> each.input() != null && each.input().equals(read.output()))
+                    .reduce((earlier, later) -> later)
+                    .ifPresent(shown::add);
+        }
+        Set<Integer> invocations =
+                shown.stream().map(operation -> operation.invoked().event()).collect(Collectors.toSet());
         return new Explanation(invocations, finding.core().failing().deadline(), report.html());
     }
 

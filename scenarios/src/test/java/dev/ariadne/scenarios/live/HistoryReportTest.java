@@ -16,6 +16,7 @@ import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.report.Isolation;
 import dev.ariadne.sim.engine.diagnosis.Diagnoser;
+import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.TracedRun;
 import dev.ariadne.sim.engine.run.FindingId;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -258,6 +260,35 @@ class HistoryReportTest {
         assertThat(lost.violation().detail()).startsWith("The history is not linearizable: lost write.");
         assertThat(FindingId.of(Objects.requireNonNull(stale.failure())))
                 .isNotEqualTo(FindingId.of(Objects.requireNonNull(lost.failure())));
+    }
+
+    /** Returns a run in which a value that a read has seen vanishes. A read or a swap is the first to miss it. */
+    private static Simulation vanishingAfter(int swaps, boolean isMissedByRead) {
+        return sim -> {
+            Recorder history = new Recorder();
+            for (int i = 0; i < swaps; i++) {
+                String old = i == 0 ? "-" : "v" + (i - 1);
+                history.call(1, "swap", "v" + i, () -> old);
+            }
+            String last = "v" + (swaps - 1);
+            history.call(1, "get", null, () -> last);
+            history.call(2, isMissedByRead ? "get" : "swap", isMissedByRead ? null : "x", () -> "-");
+            history.call(2, "swap", "y", () -> isMissedByRead ? "-" : "x");
+            Linearizability.assertHolds(new SwapModel(), history);
+        };
+    }
+
+    @Test
+    void anomaly_has_one_id_whatever_its_explanation() {
+        List<Occurrence> lost = Stream.of(vanishingAfter(1, true), vanishingAfter(1, false), vanishingAfter(50, true))
+                .map(test -> Occurrence.failuresOf(runner(test).run(1, null)).get(0))
+                .toList();
+
+        assertThat(lost.stream().map(Occurrence::id).distinct()).hasSize(1);
+        assertThat(lost.stream()
+                        .map(each -> FindingId.ofWording(each.failure()))
+                        .distinct())
+                .hasSizeGreaterThan(1);
     }
 
     @Test

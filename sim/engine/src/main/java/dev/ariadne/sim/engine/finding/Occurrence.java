@@ -104,6 +104,9 @@ public record Occurrence(FindingId id, SeedFailure failure, boolean endsRun, boo
     }
 
     private Optional<FindingId> formerId() {
+        if (FindingId.isOfLinearizability(failure.where())) { // version 0.7.0 used the whole message
+            return Optional.of(FindingId.ofWording(failure));
+        }
         return former().map(former -> FindingId.of(new SeedFailure(
                 failure.seed(),
                 "",

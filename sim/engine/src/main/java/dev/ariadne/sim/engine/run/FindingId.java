@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Identifies a finding across seeds, jobs and edits. Users keep these IDs in their repositories, so the hashes must not change between versions.
@@ -42,7 +43,18 @@ public record FindingId(String place, String evidence) implements Serializable {
     private static final int HELPER_LINES_MAX = 6;
 
     public static FindingId of(SeedFailure failure) {
-        return of(failure, Evidence::identify);
+        return of(
+                failure,
+                (thrown, wording) -> isOfLinearizability(thrown)
+                        ? Wording.ofFirstSentence(String.valueOf(thrown.getMessage()))
+                        : Evidence.identify(thrown, wording));
+    }
+
+    /** The first sentence of this assertion names the anomaly, such as a stale read. The wording of its explanation differs between the runs of one bug. */
+    public static boolean isOfLinearizability(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace())
+                .limit(1)
+                .anyMatch(frame -> frame.getClassName().equals("dev.ariadne.checker.report.Linearizability"));
     }
 
     /** Returns the ID of a finding that belongs to no statement of a test. The subject takes the place of that statement. */
