@@ -5,6 +5,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.harness.Sim;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -15,12 +16,12 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -54,14 +55,23 @@ record TourProject(Path directory) {
         return directory.resolve("src/test/java/" + TEST_CLASS.replace('.', '/') + ".java");
     }
 
-    /** Returns this JVM's class path without the folders of other modules than the simulator and the checker. The simulator treats a folder as the project's own code. */
-    static String libraries() {
-        return Splitter.on(File.pathSeparator)
-                .splitToStream(System.getProperty("java.class.path"))
-                .filter(entry -> !Files.isDirectory(Path.of(entry))
-                        || Stream.of("sim", "checker")
-                                .anyMatch(name -> Files.isDirectory(Path.of(entry, "dev", "ariadne", name))))
-                .collect(Collectors.joining(File.pathSeparator));
+    /** Returns this JVM's class path without the class folders that the simulator would treat as the project's own code, such as the store's. */
+    static String libraries() throws IOException {
+        List<String> libraries = new ArrayList<>();
+        for (String entry : Splitter.on(File.pathSeparator).split(System.getProperty("java.class.path"))) {
+            Path folder = Path.of(entry);
+            if (!Files.isDirectory(folder) || hasSharedClass(folder)) {
+                libraries.add(entry);
+            }
+        }
+        return String.join(File.pathSeparator, libraries);
+    }
+
+    private static boolean hasSharedClass(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.map(file -> folder.relativize(file).toString().replace(File.separatorChar, '/'))
+                    .anyMatch(name -> name.endsWith(".class") && SharedClasses.contains(name));
+        }
     }
 
     /** Compiles all sources unless their classes are up to date, and returns the directory of the classes. */
