@@ -5,13 +5,22 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An instruction of the user's code that the detector of data races checks. Unlike a {@link CodeSite}, it has no effect on a run.
+ * An instruction of the user's code that the detector of data races checks.
  *
  * @param field the class and the name of the field, such as {@code com.acme.Pool.size}. For an array or a receiver, this is the field that the line has
  *     read it from, or an empty string.
  * @param called the name and the descriptor of the called method, or an empty string
+ * @param descriptor the type of the field, or an empty string
+ * @param isObserved whether a call of {@code RaceHooks.accessed} follows the instruction, which a stale read needs
  */
-public record CheckedSite(StackTraceElement frame, Kind kind, String field, String called) {
+public record CheckedSite(
+        StackTraceElement frame,
+        Kind kind,
+        String field,
+        String called,
+        String descriptor,
+        boolean isStatic,
+        boolean isObserved) {
     /** The kinds of checked instructions. */
     public enum Kind {
         READ,
@@ -27,7 +36,15 @@ public record CheckedSite(StackTraceElement frame, Kind kind, String field, Stri
 
     /** Returns the number by which rewritten code refers to a site. It depends on the order in which the JVM has loaded classes. */
     public static synchronized int indexOf(CheckedSite site) {
-        String key = String.join(" ", CodeSite.nameOf(site.frame), site.kind.name(), site.field, site.called);
+        String key = String.join(
+                " ",
+                CodeSite.nameOf(site.frame),
+                site.kind.name(),
+                site.field,
+                site.called,
+                site.descriptor,
+                site.isStatic ? "static" : "",
+                site.isObserved ? "observed" : "");
         Integer index = INDEXES.get(key);
         if (index == null) {
             index = INDEXES.size();

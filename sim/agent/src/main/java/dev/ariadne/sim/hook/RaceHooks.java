@@ -17,6 +17,10 @@ public final class RaceHooks {
         ACQUIRE,
         RELEASE,
         ACCESS,
+        /** The next access concerns a static field of the class that is the target, or of a superclass. */
+        STATIC_HOLDER,
+        /** The instruction of an {@linkplain #accessed observed access} has been executed. */
+        ACCESSED,
         /** A call that was reported as an access has returned normally. */
         RETURN,
         /** The call that was just reported as an access concerns an entry of a map. The target is the entry's key. */
@@ -78,6 +82,15 @@ public final class RaceHooks {
         if (detectors != 0) {
             report(Event.ACCESS, target, index, site);
         }
+    }
+
+    public static void staticHolder(Class<?> type) {
+        report(Event.STATIC_HOLDER, type);
+    }
+
+    /** Follows the access to a plain field or an array element in observed code. Until this call, the variable may hold a stale value. */
+    public static void accessed() {
+        report(Event.ACCESSED, null);
     }
 
     public static void entry(@Nullable Object key) {

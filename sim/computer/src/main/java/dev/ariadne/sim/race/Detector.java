@@ -36,6 +36,9 @@ public final class Detector {
 
     ShadowTable shadows = new ShadowTable();
 
+    final WriteHistories histories = new WriteHistories();
+    final List<ThreadMemory.EndlessLoop> endlessLoops = new ArrayList<>();
+
     int barriers;
 
     /** The sum of the published times of all threads. A clock with this sum has nothing to acquire. */
@@ -54,6 +57,10 @@ public final class Detector {
         barrier();
         events = EVENTS_MAX;
         sites = new SiteState[0];
+    }
+
+    public List<ThreadMemory.EndlessLoop> endlessLoops() {
+        return List.copyOf(endlessLoops);
     }
 
     public boolean isExhausted() {
@@ -77,7 +84,8 @@ public final class Detector {
     }
 
     public void barrier() {
-        if (shadows.created > 0) {
+        if (shadows.created > 0 || !slots.isEmpty()) {
+            histories.clear();
             shadows = new ShadowTable();
             network = new Shadow(this);
             slots.clear();

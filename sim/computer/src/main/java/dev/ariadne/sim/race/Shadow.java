@@ -35,6 +35,10 @@ final class Shadow extends WeakReference<Object> {
         /** The reads since that write, without those that precede another one. A call that keeps the structure of a collection counts as a read. */
         final List<Access> reads = new ArrayList<>();
 
+        /** Only {@link WriteHistories} uses this list. */
+        @Nullable
+        List<WriteHistories.Write> history;
+
         Variable(int key) {
             this.key = key;
         }

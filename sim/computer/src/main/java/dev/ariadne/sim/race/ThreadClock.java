@@ -38,6 +38,9 @@ public final class ThreadClock implements RaceHooks.Listener {
     /** The entry of a map whose value this thread has read most recently. */
     private Shadow.@Nullable Variable lookedUp;
 
+    /** Null unless the run permits stale reads. */
+    private @Nullable ThreadMemory memory;
+
     private int initializers;
     private boolean readsOptimistically;
 
@@ -60,17 +63,32 @@ public final class ThreadClock implements RaceHooks.Listener {
         this.runsTestCode = runsTestCode;
     }
 
+    /** Lets the thread's reads return older values. */
+    public ThreadMemory permitStaleReads(ThreadMemory.Owner owner) {
+        memory = new ThreadMemory(this, detector, owner);
+        return memory;
+    }
+
     @Override
     public void on(RaceHooks.Event event, @Nullable Object target, int key, int site) {
-        if (!detector.admitsEvent()) {
-            return;
+        // Two events belong to an access in progress, so they must neither be dropped nor cause a barrier.
+        if (event != RaceHooks.Event.ACCESSED && event != RaceHooks.Event.STATIC_HOLDER) {
+            if (detector.admitsEvent()) {
+                apply(event, target, key, site);
+            }
+        } else if (memory != null && event == RaceHooks.Event.ACCESSED) {
+            memory.after();
+        } else if (memory != null) {
+            memory.nextStaticIsIn((Class<?>) target);
         }
-        catchUp();
+    }
 
+    private void apply(RaceHooks.Event event, @Nullable Object target, int key, int site) {
+        catchUp();
         switch (event) {
             case ACQUIRE -> acquire(target, key);
             case RELEASE -> release(target, key);
-            case ACCESS -> access(target == null ? process : target, key, site);
+            case ACCESS -> access(target, key, site);
             case ENTRY -> accessEntry(target);
             case RETURN -> endCall(openCalls.remove(site));
             case SEND -> detector.send(key, publish());
@@ -81,6 +99,7 @@ public final class ThreadClock implements RaceHooks.Listener {
                 release(((Class<?>) Objects.requireNonNull(target)).getName().intern(), RaceHooks.INITIALIZED);
             }
             case BARRIER -> detector.barrier();
+            default -> throw new AssertionError(event);
         }
     }
 
@@ -89,6 +108,29 @@ public final class ThreadClock implements RaceHooks.Listener {
         catchUp();
         VectorClock past = other == null || other.detector != detector ? detector.publishAll() : other.publish();
         clock = clock.join(past);
+    }
+
+    void follow(VectorClock past) {
+        clock = clock.join(past);
+    }
+
+    /** Returns the time of an access that the thread makes now. */
+    Shadow.Access stamp(SiteState site) {
+        catchUp();
+        slot = slot == NO_SLOT ? detector.newSlot(this) : slot;
+        hasUnreleasedAccess = true;
+        return new Shadow.Access(this, clock.timeOf(slot) + 1, site, null);
+    }
+
+    /** Returns whether this thread has read, in a race, a reference that the other thread wrote after the given access. */
+    boolean hasReadLaterReference(Shadow.Access earlier) {
+        return earlier.time() <= seenInRaces.timeOf(earlier.thread().slot);
+    }
+
+    private void synchronize(int key) {
+        if (memory != null && key != RaceHooks.INITIALIZED) {
+            memory.synchronize();
+        }
     }
 
     private void catchUp() {
@@ -120,6 +162,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     }
 
     private void acquire(@Nullable Object target, int key) {
+        synchronize(key);
         Shadow shadow = clock.sum == detector.ticks ? null : detector.shadows.find(holderOf(target, key));
         if (shadow != null && key == RaceHooks.ANY) {
             clock = clock.join(shadow.ofAllFields);
@@ -131,6 +174,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     }
 
     private void release(@Nullable Object target, int key) {
+        synchronize(key);
         readsOptimistically &= key == RaceHooks.INITIALIZED; // the program may never validate its stamp
         if (publish().sum == 0) {
             return;
@@ -147,20 +191,28 @@ public final class ThreadClock implements RaceHooks.Listener {
         }
     }
 
-    private void access(Object target, int key, int siteIndex) {
-        openCalls.remove(siteIndex); // the previous call may have thrown an exception
+    private void access(@Nullable Object target, int key, int siteIndex) {
+        if (!openCalls.isEmpty()) {
+            openCalls.remove(siteIndex); // the previous call may have thrown an exception
+        }
         latest = null;
         SiteState site = detector.site(siteIndex);
         boolean isCall = site.code.kind() == CheckedSite.Kind.CALL;
         if (isCall && target instanceof StampedLock) { // the program discards an optimistic read that has raced
             readsOptimistically = site.code.called().startsWith("tryOptimisticRead");
         }
-        if (initializers > 0
-                || readsOptimistically
-                || !detector.admitsAccess(site)
-                || (isCall && !site.callsUnsafe(target))) {
-            return;
+        boolean isExempt = initializers > 0 || readsOptimistically;
+        boolean isChecked = !isExempt && detector.admitsAccess(site);
+        if (isChecked && (!isCall || (target != null && site.callsUnsafe(target)))) {
+            record(target == null ? process : target, key, siteIndex, site);
         }
+        if (memory != null && !isCall) {
+            memory.before(target, key, site, isChecked, !isExempt);
+        }
+    }
+
+    private void record(Object target, int key, int siteIndex, SiteState site) {
+        boolean isCall = site.code.kind() == CheckedSite.Kind.CALL;
         slot = slot == NO_SLOT ? detector.newSlot(this) : slot;
         Shadow shadow = detector.shadows.of(target);
         shadow.creator = shadow.creator == null && target != process ? this : shadow.creator;
@@ -237,7 +289,7 @@ public final class ThreadClock implements RaceHooks.Listener {
         return access;
     }
 
-    private boolean isAfter(Shadow.Access earlier) {
+    boolean isAfter(Shadow.Access earlier) {
         return earlier.thread() == this || earlier.time() <= clock.timeOf(earlier.thread().slot);
     }
 
@@ -245,6 +297,6 @@ public final class ThreadClock implements RaceHooks.Listener {
         ThreadClock other = earlier.thread();
         return !isAfter(earlier)
                 && other.process == process
-                && !(other == object.creator && earlier.time() <= seenInRaces.timeOf(other.slot));
+                && !(other == object.creator && hasReadLaterReference(earlier));
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Detects data races in the user's code: two accesses to one variable, at least one of them a write, that have no happens-before order (JLS 17.4.5).
- * The detector only observes a run. It simulates no stale read, and changes no hash.
+ * The detector only observes a run, and changes no hash. Its clocks also decide which reads may be stale.
  *
  * <p><b>Algorithm.</b> Each thread and each synchronization variable has a vector clock, and each checked variable remembers its last write and its
  * unordered reads, as in FastTrack (Flanagan and Freund, PLDI 2009). A thread's time advances only if the thread has made a checked access, so most
@@ -25,6 +25,17 @@
  *   <li>A read of a final field follows its constructor, and a read of a static field follows its initializer. Initializers are not checked.
  *   <li>If a race publishes an object, only that race is reported. The object may be safe behind a final field of the JDK or of a library.
  *   <li>The clocks span all machines, because test code can share objects among them. Only the accesses of one process can race.
+ * </ul>
+ *
+ * <p><b>Stale reads.</b> As in Jumble (Flanagan and Freund, PLDI 2010), each variable keeps its latest writes, and a read may miss those that do not
+ * happen before it. The schedule chooses such a read, which then returns the oldest permitted value. The thread keeps that value, as if a compiler had
+ * moved the read out of a loop. The rules are stricter than the memory model, so that they fail no idiom that works on HotSpot:
+ *
+ * <ul>
+ *   <li>A thread that waits or synchronizes in any way sees all writes except the very recent ones.
+ *   <li>Once a thread has seen a write, neither that thread nor a thread that follows it returns to an older value.
+ *   <li>A reference to an object of a library or of the JDK shows the whole past of its writer, because the object may have final fields.
+ *   <li>A write in a constructor can be missed only after the user's code has published a reference in a race.
  * </ul>
  *
  * <p><b>Limits.</b> Omitting an access is always safe, so a hot site is checked only for its first passes. Omitting an edge is not safe, so a full

@@ -2,9 +2,11 @@ package dev.ariadne.sim.schedule;
 
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a search for data races preempts a thread at an access site, such as a plain field or a step inside a {@code HashMap}.
+ * Decides when a search for data races preempts a thread at an access site, such as a plain field or a step inside a {@code HashMap}, and when a
+ * read is stale.
  *
  * <p>A stress test passes such sites millions of times, and a thread switch costs as much as a thousand passes. The chance of a preemption
  * therefore falls with the passes of the site, so that a site gets a number of preemptions that is logarithmic in its passes. Only the passes count
@@ -25,11 +27,16 @@ final class AccessSwitches {
     /** One in this many choices is a preemption. Some races need the other thread to get far without being preempted itself. */
     private final int rarity;
 
+    /** Null in half of the runs, so that those find the races that need no stale read. */
+    private final @Nullable Draws staleReads;
+
     private int round = 1;
 
     AccessSwitches(World world) {
         draws = world.draws("schedule.accesses");
         rarity = 2 << Math.floorMod(world.seed() / 2, 3);
+        Draws memory = world.draws("schedule.stale-reads");
+        staleReads = memory.chance(0.5) ? memory : null;
     }
 
     /** Raises the chances to their initial values, because the program is about to run new code. */
@@ -50,6 +57,11 @@ final class AccessSwitches {
         site.quietPasses = draws.nextLong(1 + 2 * Math.min(DISTANCE_MAX, site.contestedPasses / HALVING_PASSES));
         site.contestedPasses += 1 + site.quietPasses;
         return true;
+    }
+
+    /** Returns whether a read that may be stale is stale. The chance falls with the number of such reads at the site. */
+    boolean readsStale(Site site) {
+        return staleReads != null && staleReads.nextInt(2 + site.staleChoices++ / HALVING_PASSES) == 0;
     }
 
     boolean preempts() {

@@ -15,6 +15,9 @@ final class Pending {
     /** The numbers of the waits that end spuriously. */
     final Set<Long> wakeUps = new LinkedHashSet<>();
 
+    /** The numbers of the passes whose reads are stale. */
+    final Set<Long> staleReads = new LinkedHashSet<>();
+
     private final List<Trigger> triggers = new ArrayList<>();
 
     private static final class Trigger {

@@ -56,6 +56,9 @@ public final class Schedule {
     private boolean generatesWakeUps = true;
     private boolean hasPlannedHold;
     private boolean holdsAtAccessSite;
+    private boolean hasPlannedStaleRead;
+    private @Nullable Alternatives alternatives;
+    private long loopIterations;
     private boolean chargesMockCalls;
     private @Nullable HoldGenerator generator;
     private @Nullable LagGenerator lag;
@@ -167,6 +170,41 @@ public final class Schedule {
         return accessSwitches != null;
     }
 
+    /** Returns whether a read that races may return an older value. The run then needs the clocks of the race detector. */
+    public boolean permitsStaleReads() {
+        return accessSwitches != null || hasPlannedStaleRead;
+    }
+
+    /** Returns the other schedules that this run suggests. Only a planned search for data races has any. */
+    public Alternatives alternatives() {
+        if (alternatives == null) {
+            alternatives = new Alternatives(this);
+        }
+        return alternatives;
+    }
+
+    boolean permitsWakeUps() {
+        return generatesWakeUps && longestHoldNanos > 0;
+    }
+
+    /** Counts iterations of long loops, which cost real time but hardly any events. */
+    public void addLoopIterations(long change) {
+        loopIterations += change;
+    }
+
+    public long loopIterations() {
+        return Math.max(0, loopIterations);
+    }
+
+    /** Returns the share of {@link #passes} that belongs to access sites. */
+    public long accessPasses() {
+        return machines.values().stream()
+                .flatMap(sites -> sites.reached().stream())
+                .filter(site -> site.code.isAccess())
+                .mapToLong(Site::passes)
+                .sum();
+    }
+
     public void useClocks(ThreadClock.Source source) {
         clocks = source;
     }
@@ -262,6 +300,9 @@ public final class Schedule {
         Pending pending = sitesOf(planned.machine()).pendingAt(planned.site());
         if (planned.nanos() == Switch.WAKE_UP) {
             pending.wakeUps.add(planned.nth());
+        } else if (planned.nanos() == Switch.STALE_READ) {
+            pending.staleReads.add(planned.nth());
+            hasPlannedStaleRead = true;
         } else {
             pending.holds.put(planned.nth(), planned.nanos());
             hasPlannedHold = true;
@@ -273,7 +314,7 @@ public final class Schedule {
     /** Returns whether programs must report their accesses, because the run searches for a race or explains one, or its plan names an access site. */
     public boolean observesAccesses() {
         return holdsAtAccessSite
-                || accessSwitches != null
+                || permitsStaleReads()
                 || world.trace().probe() != null
                 || (hasPlannedHold
                         && scheduling == Scheduling.PLANNED
@@ -532,6 +573,19 @@ public final class Schedule {
             record(site, site.waits, Switch.WAKE_UP);
         }
         return wakesUp;
+    }
+
+    /** Returns whether the read at a pass of a site is stale, given that the memory model permits that. */
+    public boolean readsStaleAt(Site site, long nth) {
+        boolean isStale = (site.pending != null && !isPlanOver() && site.pending.staleReads.contains(nth))
+                || (accessSwitches != null
+                        && !isCalm
+                        && currentScheduling() == Scheduling.RANDOM
+                        && accessSwitches.readsStale(site));
+        if (isStale) {
+            record(site, nth, Switch.STALE_READ);
+        }
+        return isStale;
     }
 
     private void record(Site site, long nth, long nanos) {

@@ -56,6 +56,14 @@ public final class Site {
     /** The passes until {@link AccessSwitches} makes its next choice. */
     long quietPasses;
 
+    /** How often {@link AccessSwitches} has decided whether a read here is stale. */
+    int staleChoices;
+
+    /** The thread whose passes {@link Alternatives} is counting, and their number. */
+    int latestThread;
+
+    int passesOfThread;
+
     Site(int machine, CodeSite code, String name, boolean isOwn, long firstNanos) {
         this.name = name;
         this.firstNanos = firstNanos;

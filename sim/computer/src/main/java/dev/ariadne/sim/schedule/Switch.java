@@ -1,11 +1,12 @@
 package dev.ariadne.sim.schedule;
 
 /**
- * One scheduling decision: a machine's thread is held at a site, or its wait there ends spuriously.
+ * One scheduling decision: a machine's thread is held at a site, its wait there ends spuriously, or its read there is stale.
  *
  * @param nth the number of the machine's pass of the site, or of its wait there, counted from 1
- * @param nanos the duration of a hold; 0 for a preemption, and {@link #WAKE_UP} for a spurious wake-up
+ * @param nanos the duration of a hold; 0 for a preemption, or else {@link #WAKE_UP} or {@link #STALE_READ}
  */
 public record Switch(int machine, String site, long nth, long nanos) {
     public static final long WAKE_UP = -1;
+    public static final long STALE_READ = -2;
 }

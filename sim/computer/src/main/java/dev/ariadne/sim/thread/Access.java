@@ -9,10 +9,10 @@ final class Access {
     final Site site;
 
     /** Null if the object is unknown. */
-    private final @Nullable Object target;
+    final @Nullable Object target;
 
     /** Identifies a part of the object, such as a field, an array element or the monitor. */
-    private final int part;
+    final int part;
 
     Access(SimThread thread, Site site, @Nullable Object target, int part) {
         this.thread = thread;

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.schedule.Site;
 
 /** Watches the threads of one process as they pass code sites. Each method runs on the thread that passes the site. */
@@ -16,5 +17,9 @@ interface AccessListener {
 
     void resumed(Access access);
 
-    default void wakesSpuriously(SimThread thread, Site site) {}
+    /** Is called before a wait that could end spuriously. */
+    default void waits(SimThread thread, Site site, boolean wakesSpuriously) {}
+
+    /** Is called before a read that could be stale. */
+    default void reads(SimThread thread, Site site, long nth, StaleRead read, boolean isStale) {}
 }

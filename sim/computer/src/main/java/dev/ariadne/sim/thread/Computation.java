@@ -1,5 +1,7 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.hook.thread.LoopHooks;
+
 /** Accounts for the processor time of one thread, and pauses the thread while its work takes simulated time. */
 final class Computation {
     /** The simulated duration of a batch of loop iterations. It lets time pass during a busy wait. */
@@ -20,6 +22,12 @@ final class Computation {
     /** A thread that has computed for this long without a wait is reported as a busy loop. */
     private static final long BUSY_LOOP_NANOS = 2_000_000_000;
 
+    /**
+     * A flag loop that has made this many iterations probably waits for a sleeping thread. A lower value saves real time, and lets more simulated time
+     * pass in a loop that computes.
+     */
+    private static final int FLAG_ITERATIONS_MAX = 1 << 15;
+
     private final SimThread thread;
     private final Threads threads;
     private final ClockPolling polling = new ClockPolling();
@@ -37,6 +45,9 @@ final class Computation {
     private long busyLoopAt = BUSY_LOOP_NANOS;
 
     private boolean isComputing;
+
+    /** The iterations of flag loops since the thread last waited or polled. */
+    private int flagIterations;
 
     Computation(SimThread thread, Threads threads) {
         this.thread = thread;
@@ -81,6 +92,35 @@ final class Computation {
     /** See {@link BusyTime#polled}. */
     void polled() {
         busy.polled();
+        synchronizes();
+    }
+
+    /** Must be called when the thread has waited, or has polled shared state. */
+    void synchronizes() {
+        flagIterations = 0;
+        if (thread.memory != null) {
+            thread.memory.synchronize();
+        }
+    }
+
+    /** Observed code is too slow to spin through a long sleep, so a run with such code lets the other threads run, or skips to the end of that sleep. */
+    void afterFlagIterations(int count) {
+        if (thread.memory != null) {
+            thread.memory.iteratedOnFlag(count);
+        }
+        flagIterations += count;
+        if (flagIterations < FLAG_ITERATIONS_MAX) {
+            return;
+        }
+        flagIterations = 0;
+        long nanos = threads.isAnyReady()
+                ? TURNS_NANOS * FLAG_ITERATIONS_MAX / LoopHooks.ITERATIONS
+                : threads.untilFirstSleepEnds();
+        if (nanos > 0 && threads.schedule.permitsStaleReads()) {
+            computeFor(nanos);
+        } else if (nanos > 0) {
+            threads.schedule.addLoopIterations(-FLAG_ITERATIONS_MAX);
+        }
     }
 
     void callsMock() {
@@ -99,6 +139,7 @@ final class Computation {
     }
 
     void afterBatchOfIterations() {
+        threads.schedule.addLoopIterations(LoopHooks.ITERATIONS);
         computeFor(TURNS_NANOS);
     }
 
@@ -111,6 +152,7 @@ final class Computation {
 
     void beforeClockReading() {
         busy.readClock();
+        synchronizes();
         long pause = polling.pauseNanos(cpuNanos);
         if (pause > 0) {
             computeFor(pause);

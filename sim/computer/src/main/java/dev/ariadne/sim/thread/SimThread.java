@@ -6,9 +6,12 @@ import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.ThreadIds;
+import dev.ariadne.sim.hook.thread.LoopHooks;
 import dev.ariadne.sim.hook.thread.ThreadHooks;
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.race.ThreadClock;
+import dev.ariadne.sim.race.ThreadMemory;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
 import dev.ariadne.sim.schedule.StepVisits;
 import dev.ariadne.sim.schedule.Thresholds;
@@ -58,6 +61,9 @@ public final class SimThread extends ProcessGuest {
     /** Null unless the run detects data races. */
     private final @Nullable ThreadClock clock;
 
+    /** Null unless the run permits stale reads. */
+    final @Nullable ThreadMemory memory;
+
     /** The trace event that made this thread ready. */
     int cause;
 
@@ -83,9 +89,27 @@ public final class SimThread extends ProcessGuest {
         draws = threads.host.draws("thread.draws." + number);
         clock = threads.schedule.clockFor(threads.process, thread.getName(), threads.owner.runsTestCode());
         races = clock;
+        memory = clock != null && threads.schedule.permitsStaleReads() ? clock.permitStaleReads(new Reader()) : null;
         execution = new Execution(this);
         computation = new Computation(this, threads);
         inside = isCarried(); // until it begins
+    }
+
+    private final class Reader implements ThreadMemory.Owner {
+        @Override
+        public long now() {
+            return threads.host.worldNow();
+        }
+
+        @Override
+        public boolean isUserClass(String name) {
+            return threads.owner.isUserClass(name);
+        }
+
+        @Override
+        public boolean choosesToMiss(StaleRead read) {
+            return passes.choosesToMiss(read);
+        }
     }
 
     /** Returns the {@link Thread} object that the program sees. */
@@ -412,6 +436,19 @@ public final class SimThread extends ProcessGuest {
     }
 
     @Override
+    public void iteratedOnFlag(int count) {
+        computation.afterFlagIterations(count);
+    }
+
+    @Override
+    public void beforeCollection() {
+        threads.schedule.addLoopIterations(2L * LoopHooks.ITERATIONS); // a full collection takes about as long
+        if (memory != null) {
+            simulate(memory::releaseAll);
+        }
+    }
+
+    @Override
     public void callsMock() {
         computation.callsMock();
         RaceHooks.exchange(RaceHooks.MOCKS, RaceHooks.ANY);
@@ -494,6 +531,7 @@ public final class SimThread extends ProcessGuest {
             }
             inside = false;
             checkAlive();
+            computation.synchronizes();
             passes.begin();
         }
     }
@@ -542,6 +580,10 @@ public final class SimThread extends ProcessGuest {
         callerPolled();
         if (state != State.WAITING) {
             return state == State.ENDED ? Thread.State.TERMINATED : Thread.State.RUNNABLE;
+        }
+        // Tests wait for this state before they read a thread's results, which works on HotSpot.
+        if (memory != null && current() instanceof SimThread caller) {
+            caller.follow(this);
         }
         if (waitsFor != null) {
             return Thread.State.BLOCKED;

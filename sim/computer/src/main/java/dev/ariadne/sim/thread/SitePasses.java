@@ -3,6 +3,7 @@ package dev.ariadne.sim.thread;
 import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import dev.ariadne.sim.observe.StalledThread;
+import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
@@ -39,6 +40,11 @@ final class SitePasses {
     private @Nullable Object target;
 
     private int part;
+
+    /** The site of the instruction that the thread is about to execute, and the number of that pass. */
+    private @Nullable Site latest;
+
+    private long latestPass;
 
     SitePasses(SimThread thread) {
         this.thread = thread;
@@ -218,6 +224,8 @@ final class SitePasses {
 
     /** Holds the thread unless the duration is {@link Schedule#NO_HOLD}, and reports the pass to the listener. */
     private void pass(Site site, Site before, long nanos) {
+        latest = site;
+        latestPass = site.passes();
         AccessListener listener = threads.accesses;
         // A report shows only the planned switches of a dense run.
         if (listener == null || schedule.currentScheduling() != schedule.scheduling()) {
@@ -309,9 +317,21 @@ final class SitePasses {
     void beforeWait() {
         Site site = current();
         wakesUp = schedule.wakesUpAt(site);
-        if (wakesUp && threads.accesses != null) {
-            threads.accesses.wakesSpuriously(thread, site);
+        if (threads.accesses != null) {
+            threads.accesses.waits(thread, site, wakesUp);
         }
+    }
+
+    /** Returns whether the read that follows the latest site is stale. The hooks must be disabled. */
+    boolean choosesToMiss(StaleRead read) {
+        if (latest == null || thread.loaderDepth > 0 || threads.frozenTime.isActive()) {
+            return false;
+        }
+        boolean isStale = schedule.readsStaleAt(latest, latestPass);
+        if (threads.accesses != null) {
+            threads.accesses.reads(thread, latest, latestPass, read, isStale);
+        }
+        return isStale;
     }
 
     boolean takeSpuriousWakeUp() {

@@ -2,13 +2,16 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.observe.HeldPass;
+import dev.ariadne.sim.observe.MissedWrite;
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,6 +32,9 @@ final class SwitchRecorder implements AccessListener {
     private final Schedule schedule;
     private final List<Hold> active = new ArrayList<>();
 
+    /** The numbers of the threads that have a recorded step at their latest switch point or after it. */
+    private final BitSet hasRecentStep = new BitSet();
+
     private static final class Hold {
         final Access delayed;
         int conflicts;
@@ -46,7 +52,7 @@ final class SwitchRecorder implements AccessListener {
 
     @Override
     public void held(Access access, Site before, long nanos) {
-        if (!before.equals(access.site)) {
+        if (!before.equals(access.site) && !hasRecentStep.get(access.thread.number())) {
             add(Kind.STEP, access.thread, before, false, 0);
         }
         int activity = add(Kind.HOLD, access.thread, access.site, true, nanos);
@@ -64,6 +70,9 @@ final class SwitchRecorder implements AccessListener {
 
     @Override
     public void passed(Access access) {
+        if (!access.site.code().isAccess()) {
+            hasRecentStep.clear(access.thread.number());
+        }
         if (active.isEmpty()
                 || addConflicts(access)
                 || !access.site.isOwn()
@@ -93,8 +102,17 @@ final class SwitchRecorder implements AccessListener {
     }
 
     @Override
-    public void wakesSpuriously(SimThread thread, Site site) {
-        add(Kind.SPURIOUS_WAKE_UP, thread, site, true, 0);
+    public void waits(SimThread thread, Site site, boolean wakesSpuriously) {
+        if (wakesSpuriously) {
+            add(Kind.SPURIOUS_WAKE_UP, thread, site, true, 0);
+        }
+    }
+
+    @Override
+    public void reads(SimThread thread, Site site, long nth, StaleRead read, boolean isStale) {
+        if (isStale) {
+            host.trace().attach(new MissedWrite(add(Kind.STALE_READ, thread, site, true, 0), read));
+        }
     }
 
     /**
@@ -103,6 +121,7 @@ final class SwitchRecorder implements AccessListener {
      * @param isCurrent whether the thread is still at the site, so that its stack shows the callers
      */
     private int add(Kind kind, SimThread thread, Site site, boolean isCurrent, long position) {
+        hasRecentStep.set(thread.number());
         return SimThread.simulate(() -> host.trace()
                 .add(
                         host.worldNow(),

@@ -63,7 +63,7 @@ public final class Threads {
     final Callers callers;
     final WorkCounter work = new WorkCounter();
 
-    /** Null unless the run has a probe, or is traced and has a planned schedule. */
+    /** Null unless the run has a probe, or has a planned schedule and is traced or searches for data races. */
     final @Nullable AccessListener accesses;
 
     /** Whether the schedule knows the main class or the test of this process. */
@@ -136,10 +136,12 @@ public final class Threads {
         HoldProbe probe = trace.probe();
         if (probe != null) {
             accesses = new ProbeRecorder(host, probe);
+        } else if (schedule.scheduling() != Scheduling.PLANNED) {
+            accesses = null;
+        } else if (activities.isOn()) {
+            accesses = new SwitchRecorder(host, schedule);
         } else {
-            accesses = activities.isOn() && schedule.scheduling() == Scheduling.PLANNED
-                    ? new SwitchRecorder(host, schedule)
-                    : null;
+            accesses = schedule.searchesDataRaces() ? new AlternativeRecorder(schedule.alternatives()) : null;
         }
         startNanos = host.now();
         monitors = new Monitors(host.draws("thread.notify"), false);
@@ -166,6 +168,20 @@ public final class Threads {
             longest = left > LagGenerator.LONGEST_SLEEP_NANOS ? longest : Math.max(longest, left);
         }
         return longest;
+    }
+
+    /** Returns the time until the first sleep of a thread ends. Returns 0 if no thread sleeps, or if a wait with a timeout is in progress. */
+    long untilFirstSleepEnds() {
+        long first = Long.MAX_VALUE;
+        for (SimThread thread : all) {
+            long sleep = thread.waits.remainingSleep();
+            if (sleep > 0) {
+                first = Math.min(first, sleep);
+            } else if (thread.waits.remaining() != Long.MAX_VALUE && !thread.computation.isComputing()) {
+                return 0;
+            }
+        }
+        return first == Long.MAX_VALUE ? 0 : first;
     }
 
     /** Returns the time until each timer of this process fires, which is negative if it has fired. */

@@ -68,6 +68,7 @@ final class Waits {
         thread.computation.beforeWait(
                 nanos, thread.waitsFor != null || blocker instanceof AbstractOwnableSynchronizer || isHeld);
         thread.markWaiting();
+        boolean wasHeld = isHeld;
         wakesOnInterrupt = isInterruptible;
         timedOut = false;
         long delay = threads.clocks().delayed(nanos);
@@ -90,6 +91,9 @@ final class Waits {
             if (timer != null) {
                 timer.cancel(); // also for a killed thread, whose objects the timer would retain
             }
+        }
+        if (!wasHeld && !thread.computation.isComputing()) {
+            thread.computation.synchronizes();
         }
         long held = heldTime.nanos() - heldBefore;
         // A background thread that sleeps may be a watchdog.

@@ -9,6 +9,8 @@ public enum FailureType {
     UNCAUGHT("Uncaught"),
     EXPLICIT_FAILURE("fail"),
     DEADLOCK("Deadlock"),
+    /** A loop waits for a write that the memory model lets it miss permanently. */
+    ENDLESS_LOOP("Endless loop"),
     /** The run exceeded its limit of real time. */
     HANG("Hang"),
     /** The run exceeded its limit of events or of simulated time. */

@@ -3,6 +3,8 @@ package dev.ariadne.sim.check;
 import dev.ariadne.sim.race.Detector;
 import dev.ariadne.sim.race.Race;
 import dev.ariadne.sim.race.ThreadClock;
+import dev.ariadne.sim.race.ThreadMemory;
+import dev.ariadne.sim.world.Origin;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,12 @@ public final class RaceCheck implements ThreadClock.Source {
     private final Map<String, Listed> listed = new TreeMap<>();
     private BooleanSupplier isSampled;
     private @Nullable Class<?> testClass;
+    private final BooleanSupplier needsClocks;
     private @Nullable Detector detector;
+
+    /** False if the detector only supplies its clocks. */
+    private boolean reportsRaces;
+
     private boolean hasThreads;
     private boolean hasStoppedEarly;
 
@@ -44,7 +51,9 @@ public final class RaceCheck implements ThreadClock.Source {
         }
     }
 
-    public RaceCheck(Alarms alarms, boolean isRequested) {
+    /** @param needsClocks returns whether the run permits stale reads */
+    public RaceCheck(Alarms alarms, boolean isRequested, BooleanSupplier needsClocks) {
+        this.needsClocks = needsClocks;
         this.alarms = alarms;
         isSampled = () -> isRequested;
     }
@@ -59,10 +68,10 @@ public final class RaceCheck implements ThreadClock.Source {
     /** Returns the clock of a new thread, or null if the run has no detector. The first thread decides, because the detector must see all threads. */
     @Override
     public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
-        if (!hasThreads
-                && alarms.settings.isAllowed(GenericCheck.DATA_RACE)
-                && (alarms.settings.isRequested(GenericCheck.DATA_RACE) || isSampled.getAsBoolean())) {
-            detector = new Detector(found::add);
+        if (!hasThreads) {
+            reportsRaces = alarms.settings.isAllowed(GenericCheck.DATA_RACE)
+                    && (alarms.settings.isRequested(GenericCheck.DATA_RACE) || isSampled.getAsBoolean());
+            detector = reportsRaces || needsClocks.getAsBoolean() ? new Detector(found::add) : null;
         }
         hasThreads = true;
         return detector == null ? null : new ThreadClock(detector, process, thread, runsTestCode);
@@ -80,8 +89,12 @@ public final class RaceCheck implements ThreadClock.Source {
         if (detector == null) {
             return;
         }
-        hasStoppedEarly = detector.isExhausted();
+        hasStoppedEarly = reportsRaces && detector.isExhausted();
         detector.close();
+        detector.endlessLoops().forEach(this::report);
+        if (!reportsRaces) {
+            found.clear();
+        }
         boolean isRequested = alarms.settings.isRequested(GenericCheck.DATA_RACE);
         for (Race race : found) {
             if (alarms.settings
@@ -109,6 +122,18 @@ public final class RaceCheck implements ThreadClock.Source {
         }
     }
 
+    private void report(ThreadMemory.EndlessLoop loop) {
+        String detail = "The loop of thread \"" + loop.thread() + "\" waits for "
+                + loop.read().variable() + " at "
+                + Origin.line(loop.read().read().frame())
+                + ", but may never see the write at "
+                + Origin.line(loop.read().write().frame()) + ". "
+                + loop.read().remedy();
+        Alarm where =
+                new Alarm(detail, new StackTraceElement[] {loop.read().read().frame()}, null);
+        alarms.add(FailureType.ENDLESS_LOOP.label, detail, where, null, /* isFatal= */ true);
+    }
+
     private boolean isInTestClass(Race.Side side) {
         return side.isInTestProcess() && testClass != null && side.className().equals(testClass.getName());
     }
@@ -129,7 +154,7 @@ public final class RaceCheck implements ThreadClock.Source {
     }
 
     public boolean hasDetector() {
-        return detector != null;
+        return reportsRaces;
     }
 
     public boolean hasStoppedEarly() {

@@ -83,6 +83,9 @@ public final class Simulator {
     /** A Kafka broker runs about 1,100 static initializers, and a Spring service about 4,000. A lower value gives more tests a reference run that they may not need. */
     private static final int LARGE_PROGRAM_INITIALIZERS = 1_500;
 
+    /** Several such holds still fit into a sleep of one millisecond. */
+    private static final Duration SHORT_HOLD = Duration.ofNanos(200_000);
+
     final Sim sim = new Sim(this);
     final World world;
     final SimNetwork network;
@@ -162,11 +165,14 @@ public final class Simulator {
                 : DiskModel.parse(given.knob(Knob.FILESYSTEM));
         schedule = new Schedule(world, spec.scheduling());
         schedule.endPlanAt(spec.generatesFrom());
-        races = new RaceCheck(alarms, spec.hasRaceDetector());
+        races = new RaceCheck(alarms, spec.hasRaceDetector(), schedule::permitsStaleReads);
         schedule.useClocks(races);
         schedule.onInitializer(progress::renewTimeLimit);
         if (spec.searchesDataRaces()) {
             schedule.searchDataRaces();
+        }
+        if (spec.isOn(Knob.SHORT_HOLDS)) {
+            schedule.longestHold(SHORT_HOLD);
         }
         if (spec.isDense()) {
             schedule.beDense(spec.denseStyle(), spec.randomRounds());

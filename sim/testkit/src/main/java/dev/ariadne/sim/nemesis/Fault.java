@@ -390,7 +390,7 @@ public sealed interface Fault {
     record AtSite(int node, String site, long nth, Fault fault) implements Fault {
         public AtSite {
             checkSite(node, site, nth);
-            checkArgument(!Switches.isSwitch(fault), "a hold or wake-up names its own site");
+            checkArgument(!Switches.isSwitch(fault), "a hold, wake-up or stale read names its own site");
         }
 
         /** Returns the signal that a run reaches when this kind of fault begins at this site, on any machine. */
@@ -415,6 +415,13 @@ public sealed interface Fault {
     /** Causes a spurious wake-up in the machine's {@code nth} wait at a code site. */
     record WakeUp(int node, String site, long nth) implements Fault {
         public WakeUp {
+            checkSite(node, site, nth);
+        }
+    }
+
+    /** Lets the read at the machine's {@code nth} pass through a code site return the oldest value that the memory model permits. */
+    record StaleRead(int node, String site, long nth) implements Fault {
+        public StaleRead {
             checkSite(node, site, nth);
         }
     }

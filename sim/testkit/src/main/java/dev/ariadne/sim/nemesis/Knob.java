@@ -28,7 +28,8 @@ public enum Knob {
     RANDOM_ROUNDS(
             "random-rounds",
             "The seed generates the thread switches of this many first rounds of a dense run, even if `scheduling` is `planned`."),
-    DATA_RACES("data-races", "Threads also switch at the plain fields of your own code."),
+    DATA_RACES("data-races", "Threads also switch at the plain fields of your own code, and their reads can be stale."),
+    SHORT_HOLDS("short-holds", FALSE, "Holds last at most 0.2 ms, unless the test calls `sim.holdThreads`."),
     RACE_DETECTOR("race-detector", FALSE, "The run has the [race detector](races.md#the-race-detector)."),
     REQUEST_RACES(
             "workload.request-races",

@@ -197,6 +197,7 @@ public record RunSpec(Plan given, Branch branch) {
                 given.knobs(),
                 name -> Knob.SAVED_LINES.matches(name)
                         || Knob.BRIEF_LOAD.matches(name)
+                        || Knob.SHORT_HOLDS.matches(name)
                         || (isOfCostlySweep(name) && load() != Load.LIGHT_IF_COSTLY)
                         || (isDense() && (Knob.DENSE_RUN.matches(name) || Knob.RANDOM_ROUNDS.matches(name)))));
         if (searchesDataRaces()) {
@@ -240,6 +241,11 @@ public record RunSpec(Plan given, Branch branch) {
     /** Returns this run with switch points at the plain fields of the user's code. */
     public RunSpec searchingDataRaces() {
         return with(Knob.DATA_RACES, "true");
+    }
+
+    /** Returns this run with holds that are too short to break the sleeps and timeouts of an ordinary test. */
+    public RunSpec withShortHolds() {
+        return with(Knob.SHORT_HOLDS, "true");
     }
 
     /** Returns this run with races between requests instead of the faults of a workload that checks its effects. */

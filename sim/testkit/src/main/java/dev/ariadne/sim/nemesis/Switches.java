@@ -17,15 +17,15 @@ public final class Switches {
     }
 
     static boolean isSwitch(Fault fault) {
-        return fault instanceof Fault.Hold || fault instanceof Fault.WakeUp;
+        return fault instanceof Fault.Hold || fault instanceof Fault.WakeUp || fault instanceof Fault.StaleRead;
     }
 
-    /** Returns the holds and wake-ups of a plan. */
+    /** Returns the holds, wake-ups and stale reads of a plan. */
     public static List<TimedFault> of(Plan plan) {
         return plan.faults().stream().filter(Switches::isSwitch).toList();
     }
 
-    /** Returns the lines of a plan that are neither holds nor wake-ups. */
+    /** Returns the lines of a plan other than its thread switches. */
     public static List<TimedFault> otherFaults(Plan plan) {
         return plan.faults().stream().filter(line -> !isSwitch(line)).toList();
     }
@@ -51,6 +51,9 @@ public final class Switches {
     }
 
     public static TimedFault toLine(Switch made) {
+        if (made.nanos() == Switch.STALE_READ) {
+            return new TimedFault(0, new Fault.StaleRead(made.machine(), made.site(), made.nth()));
+        }
         return new TimedFault(
                 0,
                 made.nanos() == Switch.WAKE_UP
@@ -61,6 +64,8 @@ public final class Switches {
     public static Switch fromLine(Fault line) {
         if (line instanceof Fault.Hold hold) {
             return new Switch(hold.node(), hold.site(), hold.nth(), hold.nanos());
+        } else if (line instanceof Fault.StaleRead read) {
+            return new Switch(read.node(), read.site(), read.nth(), Switch.STALE_READ);
         }
         Fault.WakeUp wakeUp = (Fault.WakeUp) line;
         return new Switch(wakeUp.node(), wakeUp.site(), wakeUp.nth(), Switch.WAKE_UP);

@@ -44,7 +44,11 @@ class FaultMixTest {
                         .filter(type -> type != Fault.StallConnection.class)
                         // Only a test can define custom faults, and only a run knows its code sites.
                         .filter(type -> !List.of(
-                                        Fault.Custom.class, Fault.AtSite.class, Fault.Hold.class, Fault.WakeUp.class)
+                                        Fault.Custom.class,
+                                        Fault.AtSite.class,
+                                        Fault.Hold.class,
+                                        Fault.WakeUp.class,
+                                        Fault.StaleRead.class)
                                 .contains(type))
                         .map(Class::getSimpleName)
                         .sorted()

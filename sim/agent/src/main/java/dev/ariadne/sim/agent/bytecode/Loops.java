@@ -16,10 +16,14 @@ import org.objectweb.asm.Opcodes;
  * <p>A loop is <em>bounded</em> if it begins by testing an index that it changes, or by asking an iterator for more elements. Every other loop is
  * <em>open</em>, and may be waiting for another thread.
  *
+ * <p>An open loop is a <em>flag loop</em> if it has at most one exit, and none of its branches reads a local or a field that the loop's own code writes.
+ * Only another thread or a called method can end it.
+ *
  * @param locals the number of the method's own locals
  * @param open has one bit for each backward jump, in the order of the code; the bit is set if the jump belongs to an open loop
+ * @param onFlags has the bit of each backward jump that belongs to a flag loop
  */
-public record Loops(int locals, BitSet open) {
+public record Loops(int locals, BitSet open, BitSet onFlags) {
     /** Returns the loops of each method that has any, by the method's name and descriptor. */
     public static Map<String, Loops> of(ClassReader reader) {
         Map<String, Loops> found = new HashMap<>();
@@ -32,7 +36,7 @@ public record Loops(int locals, BitSet open) {
                             String descriptor,
                             @Nullable String signature,
                             String @Nullable [] thrown) {
-                        return new Finder(method + descriptor, found);
+                        return new Finder(method + descriptor, found, new FlagLoops());
                     }
                 },
                 ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
@@ -57,6 +61,7 @@ public record Loops(int locals, BitSet open) {
     private static final class Finder extends MethodVisitor {
         private final String method;
         private final Map<String, Loops> found;
+        private final FlagLoops flags;
         private final Map<Label, Head> heads = new HashMap<>();
 
         /** For each local, the position of the last jump target that preceded a write to it. */
@@ -66,20 +71,23 @@ public record Loops(int locals, BitSet open) {
         private int backwardJumps;
         private @Nullable Head current;
 
-        Finder(String method, Map<String, Loops> found) {
-            super(Opcodes.ASM9);
+        Finder(String method, Map<String, Loops> found, FlagLoops flags) {
+            super(Opcodes.ASM9, flags);
+            this.flags = flags;
             this.method = method;
             this.found = found;
         }
 
         @Override
         public void visitLabel(Label label) {
+            super.visitLabel(label);
             current = new Head(heads.size() + 1);
             heads.put(label, current);
         }
 
         @Override
         public void visitVarInsn(int opcode, int slot) {
+            super.visitVarInsn(opcode, slot);
             if (opcode >= Opcodes.ISTORE) {
                 writes(slot);
             } else if (current != null && !current.hasLoaded) {
@@ -90,6 +98,7 @@ public record Loops(int locals, BitSet open) {
 
         @Override
         public void visitIincInsn(int slot, int increment) {
+            super.visitIincInsn(slot, increment);
             writes(slot);
         }
 
@@ -103,6 +112,7 @@ public record Loops(int locals, BitSet open) {
 
         @Override
         public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
+            super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
             if (current != null && (name.equals("hasNext") || name.equals("hasMoreElements"))) {
                 current.usesIterator = true;
             }
@@ -110,6 +120,7 @@ public record Loops(int locals, BitSet open) {
 
         @Override
         public void visitJumpInsn(int opcode, Label label) {
+            super.visitJumpInsn(opcode, label);
             if (current != null && !isOrderingTest(opcode)) {
                 current.index = -1; // for example, a boolean that the loop copies from a flag
             }
@@ -129,7 +140,7 @@ public record Loops(int locals, BitSet open) {
         @Override
         public void visitMaxs(int stack, int locals) {
             if (backwardJumps > 0) {
-                found.put(method, new Loops(locals, open));
+                found.put(method, new Loops(locals, open, flags.amongOpen(open)));
             }
         }
     }

@@ -32,6 +32,7 @@ final class AccessReports extends SynchronizationReports {
     private final String className;
     private final String method;
     private final @Nullable String source;
+    private final boolean isObserved;
 
     /** For each type, the field that the current line has read most recently. */
     private final Map<String, String> fieldsOnLine = new HashMap<>();
@@ -55,6 +56,7 @@ final class AccessReports extends SynchronizationReports {
         className = context.name().replace('/', '.');
         this.method = method;
         this.source = source;
+        isObserved = context.observedMethods().contains(method + descriptor);
     }
 
     @Override
@@ -85,7 +87,36 @@ final class AccessReports extends SynchronizationReports {
     @Override
     public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
         writesFinalField |= opcode == Opcodes.PUTFIELD && mayBeMutable(descriptor) && hierarchy.isFinal(type, name);
-        super.visitFieldInsn(opcode, type, name, descriptor);
+        boolean mayBeStale = isObserved && isPlain(type, name);
+        if (mayBeStale && isStatic(opcode)) {
+            // The report must precede the instruction, and must follow the initializer, during which threads can
+            // switch.
+            mv.visitFieldInsn(Opcodes.GETSTATIC, type, name, descriptor);
+            mv.visitInsn(Type.getType(descriptor).getSize() == 1 ? Opcodes.POP : Opcodes.POP2);
+            mv.visitLdcInsn(Type.getObjectType(type));
+            hook("staticHolder", "(Ljava/lang/Class;)V");
+            reportField(opcode, type, name, descriptor);
+            mv.visitFieldInsn(opcode, type, name, descriptor);
+        } else {
+            super.visitFieldInsn(opcode, type, name, descriptor);
+        }
+        if (mayBeStale) {
+            hook("accessed", "()V");
+        }
+    }
+
+    private static boolean isStatic(int opcode) {
+        return opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
+    }
+
+    private boolean isOfUser(String type, String field) {
+        return hierarchy.isOfProgram(type) && !field.startsWith("$"); // compilers and agents add such fields
+    }
+
+    private boolean isPlain(String type, String field) {
+        return isOfUser(type, field)
+                && hierarchy.ownerOf(type, field).variables.contains(field)
+                && !hierarchy.ownerOf(type, field).volatiles.contains(field);
     }
 
     private static boolean mayBeMutable(String descriptor) {
@@ -95,7 +126,7 @@ final class AccessReports extends SynchronizationReports {
     @Override
     void reportField(int opcode, String type, String name, String descriptor) {
         super.reportField(opcode, type, name, descriptor);
-        if (!hierarchy.isOfProgram(type) || name.startsWith("$")) { // compilers and agents add such fields
+        if (!isOfUser(type, name)) {
             return;
         }
         Hierarchy.Info declaring = hierarchy.ownerOf(type, name);
@@ -113,10 +144,11 @@ final class AccessReports extends SynchronizationReports {
             pushOwner(opcode, descriptor);
             report("acquire", RaceHooks.INITIALIZED);
         }
-        if (!isFinal && !declaring.volatiles.contains(name)) {
+        if (isPlain(type, name)) {
             pushOwner(opcode, descriptor);
             push(numberOf(field));
-            access(!isRead ? Kind.WRITE : mayBeMutable(descriptor) ? Kind.READ_REFERENCE : Kind.READ, field, "");
+            Kind kind = !isRead ? Kind.WRITE : mayBeMutable(descriptor) ? Kind.READ_REFERENCE : Kind.READ;
+            access(new CheckedSite(frame(), kind, field, "", descriptor, isStatic(opcode), isObserved));
         }
     }
 
@@ -129,7 +161,8 @@ final class AccessReports extends SynchronizationReports {
     public void visitInsn(int opcode) {
         boolean loads = opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
         boolean stores = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
-        if (loads || (stores && !(hasProbes && opcode == Opcodes.BASTORE))) {
+        boolean isChecked = loads || (stores && !(hasProbes && opcode == Opcodes.BASTORE));
+        if (isChecked) {
             Type[] value = Operands.ofElement(opcode);
             operands.save(value);
             mv.visitInsn(Opcodes.DUP2);
@@ -140,6 +173,9 @@ final class AccessReports extends SynchronizationReports {
             report("release", RaceHooks.INITIALIZED);
         }
         super.visitInsn(opcode);
+        if (isChecked && isObserved) {
+            hook("accessed", "()V");
+        }
     }
 
     @Override
@@ -155,24 +191,35 @@ final class AccessReports extends SynchronizationReports {
             site = access(Kind.CALL, fieldsOnLine.getOrDefault("L" + type + ";", ""), name + descriptor);
             if (type.endsWith("Map") && ON_ENTRY.matcher(name + descriptor).matches()) {
                 mv.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, 0));
-                mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "entry", "(Ljava/lang/Object;)V", false);
+                hook("entry", "(Ljava/lang/Object;)V");
             }
             operands.restore(arguments);
         }
         super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         if (site >= 0 && type.startsWith("java/util/")) {
             push(site);
-            mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "returned", "(I)V", false);
+            hook("returned", "(I)V");
         }
     }
 
-    /** Reports an access, and returns the index of its site. The target and the key must be on the stack. */
+    private StackTraceElement frame() {
+        return new StackTraceElement(className, method, source, line);
+    }
+
     private int access(Kind kind, String field, String called) {
-        int site = CheckedSite.indexOf(
-                new CheckedSite(new StackTraceElement(className, method, source, line), kind, field, called));
-        push(site);
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "access", "(Ljava/lang/Object;II)V", false);
-        return site;
+        return access(new CheckedSite(frame(), kind, field, called, "", /* isStatic= */ false, isObserved));
+    }
+
+    /** Reports an access, and returns the index of its site. The target and the key must be on the stack. */
+    private int access(CheckedSite site) {
+        int index = CheckedSite.indexOf(site);
+        push(index);
+        hook("access", "(Ljava/lang/Object;II)V");
+        return index;
+    }
+
+    private void hook(String name, String descriptor) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, name, descriptor, false);
     }
 
     private void push(int number) {

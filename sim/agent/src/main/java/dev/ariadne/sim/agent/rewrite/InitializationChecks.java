@@ -43,7 +43,10 @@ final class InitializationChecks extends MethodVisitor {
         this.context = context;
         hierarchy = context.hierarchy();
         hasFrames = version >= Opcodes.V1_7;
-        boolean hasCheck = context.shape().hasCheck && !method.equals("<clinit>") && !JacocoProbes.isAdded(method);
+        boolean hasCheck = context.shape().hasCheck
+                && !method.equals("<clinit>")
+                && !JacocoProbes.isAdded(method)
+                && !MethodReferences.isGenerated(method);
         checksOnEntry = hasCheck && ((access & Opcodes.ACC_STATIC) != 0 || method.equals("<init>"));
         // After a thread switch, the fields can hold the values of another process.
         checksOwnFields = hasCheck && context.swapsStatics() && !isLean;

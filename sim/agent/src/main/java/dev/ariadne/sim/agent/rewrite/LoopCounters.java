@@ -24,6 +24,7 @@ final class LoopCounters {
     private final MethodVisitor out;
     private final Loops loops;
     private final int counters;
+    private final boolean isUserCode;
     private final Set<Label> passed = new HashSet<>();
 
     /** The code that counts an iteration and then jumps to a loop head, by that head. It follows the method's own code. */
@@ -36,9 +37,12 @@ final class LoopCounters {
 
         /** A {@code continue} can precede the step of the index, so the last jump to a head decides. */
         boolean isOpen;
+
+        boolean isOnFlag;
     }
 
-    LoopCounters(MethodVisitor out, Loops loops) {
+    LoopCounters(MethodVisitor out, Loops loops, boolean isUserCode) {
+        this.isUserCode = isUserCode;
         this.out = out;
         this.loops = loops;
         counters = loops.open().isEmpty() ? 1 : COUNTERS_MAX;
@@ -70,6 +74,7 @@ final class LoopCounters {
             return target;
         }
         Detour detour = detours.computeIfAbsent(target, any -> new Detour());
+        detour.isOnFlag = isUserCode && loops.onFlags().get(backwardJumps);
         detour.isOpen = loops.open().get(backwardJumps++);
         return detour.start;
     }
@@ -87,7 +92,8 @@ final class LoopCounters {
             out.visitJumpInsn(Opcodes.IFNE, head);
             if (detour.isOpen) {
                 out.visitVarInsn(Opcodes.ILOAD, counter);
-                Rules.hook("LoopHooks.open").emitCall(out, "(I)V");
+                Rules.hook(detour.isOnFlag ? "LoopHooks.onFlag" : "LoopHooks.open")
+                        .emitCall(out, "(I)V");
             } else {
                 Rules.hook("ThreadHooks.turns").emitCall(out, "()V");
             }

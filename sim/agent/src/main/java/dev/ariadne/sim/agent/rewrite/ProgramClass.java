@@ -56,7 +56,15 @@ public final class ProgramClass extends ClassVisitor {
             Predicate<String> reportsLines,
             Set<String> uncheckedMethods,
             Set<String> leanMethods,
-            Set<String> retainingBootstraps) {}
+            Set<String> retainingBootstraps) {
+        /** Adds a generated method that is rewritten like the original ones. */
+        void declare(String method, int localCount) {
+            locals.counts().put(method, localCount);
+            if (!observedMethods.isEmpty()) {
+                observedMethods.add(method);
+            }
+        }
+    }
 
     private final Context context;
     private final String name;
@@ -110,6 +118,7 @@ public final class ProgramClass extends ClassVisitor {
             hierarchy.journal().restart();
             ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
             ClassVisitor rewriter = new ProgramClass(writer, context, Loops.of(reader));
+            rewriter = isUserCode ? new MethodReferences(rewriter, context) : rewriter;
             reader.accept(AntithesisSdk.redirect(reader.getClassName(), rewriter), ClassReader.EXPAND_FRAMES);
             try {
                 return new RewrittenClass(writer.toByteArray(), shape, List.copyOf(context.retainingBootstraps));
@@ -192,7 +201,7 @@ public final class ProgramClass extends ClassVisitor {
         }
         ProgramMethod rewriter = new ProgramMethod(
                 next, context, access, method, descriptor, version, source, loops.get(method + descriptor));
-        return context.reportsLines.test(method + descriptor)
+        return context.reportsLines.test(method + descriptor) && !MethodReferences.isGenerated(method)
                 ? new LineReports(rewriter, name, method, source)
                 : new LauncherCalls(rewriter);
     }

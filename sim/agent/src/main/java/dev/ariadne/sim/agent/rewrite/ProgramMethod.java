@@ -93,7 +93,9 @@ final class ProgramMethod extends CallRewriter {
         points = new SwitchPoints(mv, context, method, descriptor, source);
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
-        counters = loops == null ? null : new LoopCounters(mv, loops);
+        counters = loops == null
+                ? null
+                : new LoopCounters(mv, loops, context.reportsLines().test(method + descriptor));
     }
 
     /** The reports follow the switch point of their instruction, so that no other thread runs between a report and its instruction. */

@@ -163,6 +163,7 @@ public final class Heap {
     private boolean collect(Guest guest, boolean clearsSoft) {
         boolean hasRun;
         boolean hasFound;
+        guest.beforeCollection();
         guest.inside = true;
         try {
             if (!RealCollector.keepLocals()) {

@@ -27,6 +27,15 @@ public final class LoopHooks {
         }
     }
 
+    /** Replaces {@link #open} in a flag loop of the user's code. */
+    public static void onFlag(int total) {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.iteratedOnFlag(OPEN_ITERATIONS);
+        }
+        open(total);
+    }
+
     /** Reports a call of a mock. Mockito is shared, so its code has no switch points that show how long the call takes. */
     public static void callsMock(Object handler) {
         Guest guest = Guest.current();
