@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(SimExtension.class)
 public @interface OnMachine {
-    /** The number of runs. They use consecutive seeds, one after the other. */
+    /** The number of consecutive seeds. If the test has threads, further runs search their schedules. */
     int seedCount() default 1;
 
     /** The first seed. */

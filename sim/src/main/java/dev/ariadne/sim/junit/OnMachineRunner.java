@@ -9,6 +9,7 @@ import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.batch.Coverage;
 import dev.ariadne.sim.engine.batch.FindingLines;
 import dev.ariadne.sim.engine.batch.NotChecked;
+import dev.ariadne.sim.engine.batch.SerialSearch;
 import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Findings;
@@ -21,16 +22,19 @@ import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.engine.run.SeedRunner;
 import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Quantities;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,26 +43,42 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Runs the seeds of one {@link OnMachine} test. */
+/** Runs the seeds and the further thread schedules of one {@link OnMachine} test. */
 final class OnMachineRunner {
+    /** The budget of the schedules counts no work inside the JDK, such as the generation of a key. This limit bounds the time of such a test. */
+    private static final Duration SCHEDULES_MAX = Duration.ofSeconds(30);
+
     private final AnnotatedTest test;
     private final Options options;
-    private final OnMachine settings;
-    private final long[] seeds;
+    private final List<Long> seeds;
     private final TestRuns runs;
     private final SeedRunner runner;
+    private final Findings findings;
+    private final NotChecked notChecked;
+    private final Coverage coverage = new Coverage();
+
+    /** Leaves time for the result before the test's {@code @Timeout} expires. */
+    private final Deadline deadline;
+
+    private boolean hasCompleteRun;
+    private int passedRuns;
+    private @Nullable Execution passed;
+    private @Nullable RunResult last;
+    private @Nullable RuntimeException assumption;
 
     OnMachineRunner(AnnotatedTest test) {
         this.test = test;
         options = test.options();
         AnnotatedTestCount.begin(options, OptionCheck.TestKind.ON_MACHINE);
         OutputFolder folder = test.folder();
-        settings = AnnotatedTest.nearest(test.node(), OnMachine.class).orElseThrow();
+        OnMachine settings = AnnotatedTest.nearest(test.node(), OnMachine.class).orElseThrow();
         seeds = LongStream.range(0, settings.seedCount())
                 .map(index -> settings.from() + index)
-                .toArray();
-        if (seeds.length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
+                .boxed()
+                .toList();
+        if (seeds.isEmpty() || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
             throw new BadSettingException(
                     folder.test() + ": @OnMachine needs at least one seed, and its limits must be positive");
         }
@@ -67,58 +87,99 @@ final class OnMachineRunner {
                 Duration.ofSeconds(Math.min(Math.max(settings.hangSeconds(), timeout), Integer.MAX_VALUE / 10)));
         Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
         Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
-        // The annotation selects the seeds, so the command omits the options that select a run.
+        // The annotation selects the seeds, so only a plan can select a single run.
         ReplayLine whole = test.replayLine();
         List<String> omitted = Stream.of(SimOption.values())
-                .filter(option -> option.scope == SimOption.Scope.REPLAY)
+                .filter(option -> option.scope == SimOption.Scope.REPLAY && option != SimOption.PLAN)
                 .map(option -> option.property)
                 .toList();
         ReplayLine replay = new ReplayLine(
                 given -> whole.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))),
                 whole.options());
         runs = new TestRuns(test, test.id(), false, OwnPackages.NONE, atMost);
-        runner = new SeedRunner(runs::run, budget, hang, folder, replay);
+        runner = new SeedRunner(runs, budget, hang, folder, replay);
+        findings = new Findings(Acceptance.ofSearch(runner, options));
+        notChecked = new NotChecked(runner);
+        deadline = test.timeout().map(limit -> Deadline.after(limit).share(80)).orElseGet(Deadline::none);
     }
 
-    /** Runs the seeds until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */
+    /** Performs runs until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */
     ResultNode.Results run() {
-        Findings findings = new Findings(Acceptance.ofSearch(runner, options));
-        NotChecked notChecked = new NotChecked(runner);
-        Coverage coverage = new Coverage();
-        boolean hasCompleteRun = false;
-        Execution passed = null;
-        RunResult last = null;
-        RuntimeException assumption = null;
-        for (long seed : seeds) {
-            RunResult result = runner.run(seed, null);
-            SeedFailure failure = findings.decide(RunSpec.ofSeed(seed), result).isPresent() ? result.failure() : null;
-            runs.throwIfRejected();
-            if (!(result instanceof Ended ended)) {
-                throw diagnose(result);
+        return replayPlan().or(this::search).orElseGet(this::conclude);
+    }
+
+    /** One passing run does not show that a bug is fixed, so the search follows a plan that passes. */
+    private Optional<ResultNode.Results> replayPlan() {
+        return options.get(SimOption.PLAN)
+                .map(file -> options.plan(SimOption.PLAN, file))
+                .flatMap(plan -> {
+                    var unused = runner.warmUp(plan.seed(), plan);
+                    RunResult result = runner.run(plan.seed(), plan);
+                    return decide(RunSpec.replaying(plan), result, options.shrinkBudget(false));
+                });
+    }
+
+    private Optional<ResultNode.Results> search() {
+        SerialSearch search =
+                new SerialSearch(runner, options, seeds, deadline.share(50).or(Deadline.afterCpuTime(SCHEDULES_MAX)));
+        for (Optional<RunSpec> next = search.next(); next.isPresent(); next = search.next()) {
+            RunResult result = runner.run(next.get());
+            if (!search.isAdditional()) {
+                runs.publishEntries();
             }
-            Sim sim = ended.sim();
-            runs.publishEntries();
-            Optional<Execution> execution = runs.latest();
-            if (failure != null || seed == seeds[seeds.length - 1]) {
-                DebuggedTest.run(test.id(), options);
-                new ReplayDebugger(runner, options).replay(seed, null);
+            Optional<ResultNode.Results> failed = decide(next.get(), result, options.shrinkBudget(true));
+            if (failed.isPresent()) {
+                return failed;
+            } else if (!search.isAdditional() && result.seed() == seeds.get(seeds.size() - 1)) {
+                debug(result);
             }
-            if (failure != null) {
-                return execution
-                        .filter(failed -> failed.dynamic.values().stream()
-                                .anyMatch(node -> failure.where().equals(node.failure)))
-                        .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(sim, failure), null))
-                        .orElseThrow(() -> diagnose(result).followedBy(FindingLines.objections(findings)));
-            } else if (!(result instanceof Skipped)) {
-                passed = execution.orElseThrow();
-                hasCompleteRun |= findings.acceptance.isComplete(result);
-                notChecked.add(sim);
-                coverage.add(sim, /* generatesFaults= */ true);
-                last = result;
-            } else if (assumption == null && result instanceof Skipped skipped) {
-                assumption = skipped.assumption();
-            }
+            search.ended(result);
         }
+        search.addOmissionsTo(notChecked);
+        return Optional.empty();
+    }
+
+    /**
+     * Records a run. Returns the results of its dynamic tests if one of them has failed.
+     *
+     * @throws SimFailure if the run has failed otherwise
+     */
+    private Optional<ResultNode.Results> decide(RunSpec spec, RunResult result, long shrinkBudget) {
+        SeedFailure failure = findings.decide(spec, result).isPresent() ? result.failure() : null;
+        runs.throwIfRejected();
+        if (!(result instanceof Ended ended)) {
+            throw diagnose(result, 0);
+        }
+        Optional<Execution> execution = runs.latest();
+        if (failure != null) {
+            debug(result);
+            // Without faults, only a thread switch can be removed.
+            boolean mayShrink = Simulator.of(ended.sim()).schedule().hasConcurrentOwnCode();
+            return Optional.of(execution
+                    .filter(failed -> failed.dynamic.values().stream()
+                            .anyMatch(node -> failure.where().equals(node.failure)))
+                    .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(ended, failure), null))
+                    .orElseThrow(() -> diagnose(result, mayShrink ? shrinkBudget : 0)
+                            .followedBy(FindingLines.objections(findings))));
+        } else if (!(result instanceof Skipped)) {
+            passed = execution.orElseThrow();
+            passedRuns++;
+            hasCompleteRun |= findings.acceptance.isComplete(result);
+            notChecked.add(ended.sim());
+            coverage.add(ended.sim(), spec.generatesFaults());
+            last = result;
+        } else if (assumption == null && result instanceof Skipped skipped) {
+            assumption = skipped.assumption();
+        }
+        return Optional.empty();
+    }
+
+    private void debug(RunResult run) {
+        DebuggedTest.run(test.id(), options);
+        new ReplayDebugger(runner, options).replay(run.seed(), run.given());
+    }
+
+    private ResultNode.Results conclude() {
         Function<Throwable, SimFailure> report = thrown -> new SimFailure(List.of(), thrown);
         if (passed == null || last == null) {
             // An assumption in the clean-up of a factory leaves the results of its dynamic tests valid.
@@ -130,7 +191,7 @@ final class OnMachineRunner {
                     report,
                     SimTestParts.forJupiter(Objects.requireNonNull(assumption)));
         }
-        for (SeedFailure failure : coverage.failures(last.seed(), /* isWhole= */ true, seeds.length)) {
+        for (SeedFailure failure : coverage.failures(last.seed(), /* isWhole= */ true, seeds.size())) {
             findings.decideForBatch(failure, last);
         }
         List<String> lines = Lists.newArrayList(Iterables.concat(
@@ -140,20 +201,22 @@ final class OnMachineRunner {
         Optional<String> objection = findings.objection(hasCompleteRun).or(findings::failureOfBatch);
         if (objection.isPresent()) {
             throw new SimFailure(List.of(objection.get()), null).followedBy(lines);
-        } else if (!lines.isEmpty()) {
-            System.out.println(runner.folder.test() + ":");
+        } else if (!lines.isEmpty() || passedRuns > seeds.size()) {
+            System.out.println(runner.folder.test() + ": " + Quantities.count(passedRuns, "schedule") + " passed");
             lines.forEach(line -> System.out.println("  " + line));
         }
         return new ResultNode.Results(passed.dynamicByParent(), report, null);
     }
 
-    private SimFailure diagnose(RunResult failed) {
-        return FailureReport.publish(new Diagnoser(runner, 0, options).ofRun(failed), runner);
+    private SimFailure diagnose(RunResult failed, long shrinkBudget) {
+        Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).until(deadline.or(options.deadline()));
+        return FailureReport.publish((passedRuns > 0 ? diagnoser.ofFlakyTest() : diagnoser).ofRun(failed), runner);
     }
 
     /** Repeats the run of a test factory with a trace, and returns a function that writes the report for a dynamic test's exception. */
-    private Function<Throwable, SimFailure> reportsOf(Sim sim, SeedFailure failure) {
-        Map<String, String> files = TracedRun.saved(runner, sim.seed(), null, Long.toString(sim.seed()))
+    private Function<Throwable, SimFailure> reportsOf(Ended run, SeedFailure failure) {
+        Sim sim = run.sim();
+        Map<String, String> files = TracedRun.saved(runner, sim.seed(), run.given(), Diagnoser.stemOf(run))
                 .files();
         return thrown -> {
             Violation violation = new Violation(

@@ -136,7 +136,7 @@ public enum SimOption {
             FLAG,
             SCHEDULE,
             "true false",
-            "Makes every run or no run search for [data races](races.md#data-races). By default, some runs do."),
+            "Makes every run or no run search for [data races](races.md#data-races) and [stale reads](races.md#stale-reads). By default, some runs do. With `false`, an `@OnMachine` test runs only its seeds."),
     LAG(
             "sim.lag",
             FLAG,

@@ -232,6 +232,7 @@ final class BatchSearch {
             stop.add(run, failure);
         }
         if (failure != null && !runner.needsIsolation()) {
+            sources.smallTest.stop();
             progress.clear();
             onFailure.accept(run, failure);
             announceFurtherFailures();

@@ -12,6 +12,7 @@ import dev.ariadne.sim.engine.search.source.RunModifier;
 import dev.ariadne.sim.engine.search.source.SavedFindings;
 import dev.ariadne.sim.engine.search.source.Scheduler;
 import dev.ariadne.sim.engine.search.source.SeedSupply;
+import dev.ariadne.sim.engine.search.source.SmallTestSchedules;
 import dev.ariadne.sim.engine.search.source.SweepRuns;
 import dev.ariadne.sim.engine.search.source.ThreadSchedules;
 import dev.ariadne.sim.engine.search.source.VariedRuns;
@@ -40,6 +41,8 @@ final class Sources {
 
     /** The reason why the batch has neither a sweep nor dense runs, or null if it has them. */
     final @Nullable String sweepObstacle;
+
+    final SmallTestSchedules smallTest = new SmallTestSchedules(/* addsSeeds= */ false);
 
     private final @Nullable GuidedSearch guided;
     private final @Nullable DiskCallCrashes crashes;
@@ -90,6 +93,9 @@ final class Sources {
         } else {
             int leading = sweepsEarly ? 1 : RandomFaults.LEADING;
             all.add(new RandomFaults(seeds, selection.regressions().size(), sweeps ? leading : 0));
+            if (addsDataRaces && batch.runner.isUsersTest() && threads.repeatsSeeds()) {
+                all.add(smallTest);
+            }
             all.addAll(sweeps ? List.of(sweep, threads, varied) : List.of(threads, varied));
             Optional.ofNullable(guided).ifPresent(all::add);
         }

@@ -2,6 +2,8 @@ package dev.ariadne.sim.engine.cause;
 
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.observe.HeldPass;
+import dev.ariadne.sim.observe.MissedWrite;
+import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
@@ -46,6 +48,9 @@ public final class Races {
         /** Returns whether the run passes without its spurious wake-ups, but still fails with further ones. */
         boolean needsWakeUps();
 
+        /** Returns whether the run passes without its stale reads. */
+        boolean needsStaleReads();
+
         /** See {@link Reruns#failsWithOtherChoicesAfter}. */
         boolean failsWithOtherChoicesAfter(long time);
 
@@ -54,6 +59,7 @@ public final class Races {
     }
 
     private final List<HeldPass> passes;
+    private final List<MissedWrite> missedWrites;
     private final RunQueries run;
 
     /** The source line that threw the last uncaught exception, or an empty string. */
@@ -76,6 +82,7 @@ public final class Races {
     private Races(Chronicle chronicle) {
         run = new RunQueries(chronicle);
         passes = chronicle.attachments(HeldPass.class);
+        missedWrites = chronicle.attachments(MissedWrite.class);
         failingLine = run.activities().stream()
                 .filter(activity -> activity.kind() == Kind.UNCAUGHT)
                 .map(activity -> activity.origin().line())
@@ -127,6 +134,13 @@ public final class Races {
     private Cause cause(Reversal reversal) {
         List<Activity> switches =
                 steps.stream().filter(step -> step.kind() != Kind.STEP).toList();
+        Optional<Activity> staleRead = switches.stream()
+                .filter(step -> step.kind() == Kind.STALE_READ)
+                .reduce((earlier, later) -> later)
+                .filter(last -> reversal.needsStaleReads());
+        if (staleRead.isPresent()) {
+            return ofStaleRead(staleRead.get());
+        }
         Optional<Activity> wakeUp = switches.stream()
                 .filter(step -> step.kind() == Kind.SPURIOUS_WAKE_UP)
                 .findFirst()
@@ -188,6 +202,24 @@ public final class Races {
                 ? cause.confirmedBy(
                         wakeUp.isPresent() ? "no wait ends spuriously" : "Ariadne reverses the two accesses")
                 : cause;
+    }
+
+    private Cause ofStaleRead(Activity main) {
+        StaleRead read = missedWrites.stream()
+                .filter(missed -> missed.activity() == main.number())
+                .findFirst()
+                .orElseThrow()
+                .read();
+        String summary = "Stale read in " + run.name(main.machine()) + ": " + thread(main) + " reads "
+                + read.variable() + " at " + place(main) + ", and misses the write of thread \"" + read.writer()
+                + "\" at " + Origin.line(read.write().frame()) + ".";
+        List<String> details = List.of(
+                "The Java memory model permits this, because no lock or volatile field orders the write before the read.",
+                read.remedy());
+        List<Activity> rows = rows(main, Optional.empty());
+        SideBySide table = rows.size() > 1 ? table(main, rows) : null;
+        return new Cause(Cause.Kind.RACE, main.machine(), main.time(), summary, details, rows, true, table)
+                .confirmedBy("every read returns the latest value");
     }
 
     /** Returns the steps of other threads that conflict with the delayed step of a hold, in the order in which they happened. */

@@ -26,7 +26,7 @@ public enum BuildTool {
     private static final String POM = "pom.xml";
     private static final Pattern MODULE = Pattern.compile("<(?:module|subproject)>\\s*([^<]*?)\\s*</");
 
-    /** Caches the commit, because Git scans the whole checkout and every batch and replay line needs the result. */
+    /** Caches the commit, because Git scans the whole checkout and every batch and replay line needs the result. It is empty outside a checkout. */
     private static volatile @Nullable String knownCommit;
 
     /** Guesses which tool started this JVM. */
@@ -135,9 +135,10 @@ public enum BuildTool {
     /** Returns the commit under test, marked as dirty if there are changes, or nothing outside a Git checkout. */
     public static Optional<String> commit() {
         if (knownCommit == null) {
-            describeCheckout().ifPresent(commit -> knownCommit = commit);
+            String found = describeCheckout().orElse("");
+            knownCommit = Thread.currentThread().isInterrupted() ? null : found;
         }
-        return Optional.ofNullable(knownCommit);
+        return Optional.ofNullable(knownCommit).filter(commit -> !commit.isEmpty());
     }
 
     private static Optional<String> describeCheckout() {

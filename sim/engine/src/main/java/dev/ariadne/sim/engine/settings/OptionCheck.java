@@ -111,7 +111,8 @@ public final class OptionCheck {
         return Stream.of(SimOption.values())
                 .filter(option -> option != SimOption.ALL && !kind.scopes.contains(option.scope))
                 .filter(option -> !(kind == TestKind.EXISTING && option == SimOption.VARY))
-                .filter(option -> !(kind == TestKind.ON_MACHINE && option == SimOption.ACCEPT))
+                .filter(option -> !(kind == TestKind.ON_MACHINE
+                        && (option == SimOption.ACCEPT || option == SimOption.PLAN || option == SimOption.SHRINK)))
                 .filter(option -> !(runsExistingTests && option.scope == Scope.EXISTING_TESTS))
                 .filter(option -> options.get(option).isPresent())
                 .map(option -> option + " has no effect on the tests that run with " + kind.label + ". It applies to "

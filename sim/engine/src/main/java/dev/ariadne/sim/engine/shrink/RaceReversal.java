@@ -71,7 +71,12 @@ public final class RaceReversal implements Races.Reversal {
 
     @Override
     public boolean needsWakeUps() {
-        return passesWithoutWakeUps() && failsWithFurtherWakeUps();
+        return passesWithout(Fault.WakeUp.class) && failsWithFurtherWakeUps();
+    }
+
+    @Override
+    public boolean needsStaleReads() {
+        return passesWithout(Fault.StaleRead.class);
     }
 
     /** If a wait is in a loop, its wake-up only shifts the later switches, and a second wake-up shifts them again. */
@@ -85,11 +90,11 @@ public final class RaceReversal implements Races.Reversal {
         return variants.failingLike(failed, Switches.withOnly(failed.plan(), switches)) != null;
     }
 
-    private boolean passesWithoutWakeUps() {
+    private boolean passesWithout(Class<? extends Fault> kind) {
         Plan plan = failed.plan();
         Ended run = variants.perform(
                 plan.withFaults(plan.faults().stream()
-                        .filter(line -> !(line.fault() instanceof Fault.WakeUp))
+                        .filter(line -> !kind.isInstance(line.fault()))
                         .toList()),
                 new Trace());
         return run != null && Variants.passes(run, failed);

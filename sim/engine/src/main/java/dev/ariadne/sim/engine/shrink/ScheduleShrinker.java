@@ -30,10 +30,12 @@ public final class ScheduleShrinker {
      */
     public static Optional<Shrunk> shrink(Variants variants, Ended failed, boolean isExplained, boolean isFlaky) {
         Sim sim = failed.sim();
-        if (failed.failure() == null || !mayBeRace(sim, isExplained)) {
+        Schedule schedule = Simulator.of(sim).schedule();
+        if (failed.failure() != null && schedule.scheduling() == Scheduling.PLANNED && !isExplained) {
+            return narrowPlanned(variants, failed, isFlaky);
+        } else if (failed.failure() == null || !mayBeRace(sim, isExplained)) {
             return Optional.empty();
         }
-        Schedule schedule = Simulator.of(sim).schedule();
         if (schedule.switches().isEmpty() && !isFlaky) {
             return Optional.empty();
         }
@@ -59,6 +61,17 @@ public final class ScheduleShrinker {
             }
         }
         return Optional.empty();
+    }
+
+    /** The switches of an enumerated schedule are already lines of its plan, which has been shrunk. */
+    private static Optional<Shrunk> narrowPlanned(Variants variants, Ended failed, boolean isFlaky) {
+        if (!Switches.otherFaults(failed.plan()).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Ended> narrowed = !Switches.of(failed.plan()).isEmpty()
+                ? Optional.of(HoldNarrowing.narrow(variants, failed))
+                : isFlaky ? LateThread.find(variants, failed) : Optional.empty();
+        return narrowed.filter(run -> !run.equals(failed)).map(run -> new Shrunk(run, true, Map.of()));
     }
 
     /**

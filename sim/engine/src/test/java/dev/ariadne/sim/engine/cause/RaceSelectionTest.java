@@ -27,6 +27,11 @@ class RaceSelectionTest {
         }
 
         @Override
+        public boolean needsStaleReads() {
+            return false;
+        }
+
+        @Override
         public boolean needsWakeUps() {
             return true;
         }

@@ -92,6 +92,11 @@ public final class ThreadSchedules implements Scheduler.Source {
         }
     }
 
+    /** Returns whether the batch is large enough for additional runs. */
+    public boolean repeatsSeeds() {
+        return repeatsSeeds;
+    }
+
     /** Returns whether the test needs a search for data races. */
     public boolean needsDataRaceRuns() {
         return repeatsSeeds && hasConcurrentOwnCode;

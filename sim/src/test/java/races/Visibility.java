@@ -1,0 +1,220 @@
+package races;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.sim.junit.OnMachine;
+import dev.ariadne.sim.workload.Concurrently;
+import java.lang.ref.WeakReference;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
+/** Tests with data races, for {@link StaleReadTest}. The first five need a stale read to fail, and the others must pass. */
+@OnMachine
+@EnabledIf(Launches.IS_LAUNCHED)
+@SuppressWarnings({"NonFinalStaticField", "ThreadPriorityCheck"})
+class Visibility {
+    private static final class Box {
+        int value;
+
+        Box() {
+            value = 7; // cause: unsafePublication write
+        }
+    }
+
+    private record Frozen(Box box) {}
+
+    private static boolean isStopped;
+    private static String absent;
+    private double number;
+    private boolean isReady;
+    private Box box;
+    private Frozen frozen;
+    private List<Box> boxes;
+    private IntSupplier lambda;
+    private Object held;
+    private int hash;
+    private long sum;
+
+    private static Thread started(Runnable task) {
+        Thread thread = new Thread(task);
+        thread.start();
+        return thread;
+    }
+
+    @Test
+    void stopFlag() throws Exception {
+        Thread worker = started(() -> {
+            while (!isStopped) { // cause: stopFlag read
+                sum++;
+            }
+        });
+        Thread.sleep(2);
+        isStopped = true; // cause: stopFlag write
+        worker.join();
+    }
+
+    @Test
+    void flagInArray() throws Exception {
+        boolean[] flags = new boolean[1];
+        Thread worker = started(() -> {
+            while (true) {
+                if (flags[0]) { // cause: flagInArray read
+                    return;
+                }
+            }
+        });
+        flags[0] = true; // cause: flagInArray write
+        worker.join();
+    }
+
+    @Test
+    void messagePassing() throws Exception {
+        Concurrently.run(
+                () -> {
+                    number = 0.5; // cause: messagePassing write
+                    isReady = true;
+                },
+                () -> assertThat(isReady ? number : 0.5).isPositive()); // cause: messagePassing read
+    }
+
+    @Test
+    void unsafePublication() throws Exception {
+        Concurrently.run(() -> box = new Box(), () -> {
+            Box seen = box;
+            assertThat(seen == null ? 7 : seen.value).isEqualTo(7); // cause: unsafePublication read
+        });
+    }
+
+    @Test
+    void elementOfReferences() throws Exception {
+        String[] names = new String[1];
+        Concurrently.run(
+                () -> {
+                    names[0] = "name"; // cause: elementOfReferences write
+                    isReady = true;
+                },
+                () -> assertThat(isReady ? names[0] : "").isNotNull()); // cause: elementOfReferences read
+    }
+
+    @Test
+    void cachedHash() throws Exception {
+        Concurrently.run(
+                () -> assertThat(hash()).isOne(), () -> assertThat(hash()).isOne());
+    }
+
+    private int hash() {
+        if (hash == 0) {
+            hash = 1;
+        }
+        return hash;
+    }
+
+    @Test
+    void finalFields() throws Exception {
+        Concurrently.run(
+                () -> {
+                    frozen = new Frozen(new Box());
+                    boxes = List.of(new Box());
+                    Box captured = new Box();
+                    lambda = () -> captured.value;
+                },
+                () -> {
+                    assertThat(frozen == null ? 7 : frozen.box.value).isEqualTo(7);
+                    assertThat(boxes == null ? 7 : boxes.get(0).value).isEqualTo(7);
+                    assertThat(lambda == null ? 7 : lambda.getAsInt()).isEqualTo(7);
+                });
+    }
+
+    @Test
+    void valueThatAnEarlierThreadHasSeen() throws Exception {
+        Concurrently.run(() -> isReady = true, () -> {
+            if (isReady) {
+                assertThat(CompletableFuture.supplyAsync(() -> isReady).join()).isTrue();
+            }
+        });
+    }
+
+    @Test
+    void loopsThatSleepOrSynchronize() throws Exception {
+        AtomicLong rounds = new AtomicLong();
+        Concurrently.run(
+                () -> {
+                    while (!isReady) {
+                        Thread.sleep(1);
+                    }
+                },
+                () -> {
+                    while (!isReady) {
+                        rounds.incrementAndGet();
+                        Thread.yield();
+                    }
+                },
+                () -> isReady = true);
+    }
+
+    @Test
+    void loopWithAnotherExit() throws Exception {
+        Thread worker = started(() -> {
+            while (!isReady && sum < 20_000) {
+                sum++;
+            }
+        });
+        isReady = true;
+        worker.join();
+    }
+
+    @Test
+    void readAfterSleep() throws Exception {
+        started(() -> isReady = true);
+        Thread.sleep(1);
+        assertThat(isReady).isTrue();
+    }
+
+    @Test
+    void readAfterStateOfThread() throws Exception {
+        CountDownLatch end = new CountDownLatch(1);
+        Thread writer = started(() -> {
+            isReady = true;
+            Uninterruptibles.awaitUninterruptibly(end);
+        });
+        while (writer.getState() != Thread.State.WAITING) {
+            Thread.yield();
+        }
+        assertThat(isReady).isTrue();
+        end.countDown();
+    }
+
+    @Test
+    void writeOfTheJdk() throws Exception {
+        int[] cells = new int[1];
+        Concurrently.run(() -> cells[0] = 1, () -> {
+            Arrays.fill(cells, 2);
+            assertThat(cells[0]).isPositive();
+        });
+    }
+
+    @Test
+    void overwrittenObjectIsCollected() throws Exception {
+        held = new Object();
+        WeakReference<Object> reference = new WeakReference<>(held);
+        started(() -> held = null).join();
+        System.gc();
+        assertThat(reference.get()).isNull();
+    }
+
+    @Test
+    void messageOfNullPointerException() throws Exception {
+        started(() -> {}).join();
+        assertThatThrownBy(() -> sum = absent.length()).hasMessageContaining("Visibility.absent");
+        assertThatThrownBy(() -> box.value = 1).hasMessageContaining("this.box");
+    }
+}
