@@ -8,11 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +26,8 @@ public final class Alternatives {
 
     private static final int PASSES_MAX = 64;
 
-    /** Stands for all locks, executors and futures, because each of them can block a call on another object. */
-    private static final long BLOCKING = 0;
+    /** The target of the calls on all locks, executors and futures, because each of them can block a call on another object. */
+    public static final Object BLOCKING = new Object();
 
     /**
      * @param isRace whether the switch is a hold that reverses two conflicting steps
@@ -102,7 +97,7 @@ public final class Alternatives {
         Step step = new Step(
                 new Switch(site.machine, site.name, site.passes, nanos),
                 ((long) site.machine << Integer.SIZE) + thread,
-                !code.onlyReads() || blocks(target),
+                !code.onlyReads() || BLOCKING.equals(target),
                 site.passesOfThread - 1);
         // The first hold can reveal conflicts that this run lacks, for example by letting a pool take a task.
         step.isContested = isContested && !hasSwitch;
@@ -110,21 +105,10 @@ public final class Alternatives {
             steps.add(step);
         }
         boolean isCallOfProgram = code.isAccess() && code.kind() == CodeSite.Kind.CALL && part != 0;
-        if (target == null
-                || isCallOfProgram
-                || code.releasesLock()
-                || (part == 0 && target instanceof ReadWriteLock)) {
-            return;
+        if (target != null && !isCallOfProgram && !code.releasesLock()) {
+            long key = ((long) objects.of(target) << Integer.SIZE) + part;
+            access(variables.computeIfAbsent(key, any -> new Variable()), step, site);
         }
-        long key = part == 0 && blocks(target) ? BLOCKING : ((long) objects.of(target) << Integer.SIZE) + part;
-        access(variables.computeIfAbsent(key, any -> new Variable()), step, site);
-    }
-
-    private static boolean blocks(@Nullable Object target) {
-        return target instanceof Lock
-                || target instanceof Condition
-                || target instanceof Executor
-                || target instanceof Future;
     }
 
     private void access(Variable variable, Step step, Site site) {
