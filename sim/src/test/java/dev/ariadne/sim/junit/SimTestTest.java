@@ -185,7 +185,8 @@ class SimTestTest {
 
     @Test
     void budget_ends_an_endless_run() {
-        assertThat(run(Samples.class, "never_ends").get(0)).contains("Budget", "still running after 1000 events");
+        assertThat(run(Samples.class, "never_ends").get(0))
+                .contains("Budget", "still running after 1000 events", "100%: node 1 at SimTestTest.java:");
     }
 
     @Test

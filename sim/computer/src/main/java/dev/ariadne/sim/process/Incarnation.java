@@ -10,6 +10,7 @@ import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.EventQueue;
+import dev.ariadne.sim.world.EventSamples;
 import dev.ariadne.sim.world.MovableEvent;
 import dev.ariadne.sim.world.Timer;
 import dev.ariadne.sim.world.Trace;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -332,6 +334,7 @@ final class Incarnation implements ThreadedHost, Receiver {
     public Timer after(long delayNanos, Runnable action) {
         checkArgument(delayNanos >= 0, "delay %s is negative", delayNanos);
         checkOnLoop("set a timer");
+        sampleCaller();
         Timer timer = new Timer(supervisor.world.following(action));
         if (delayNanos <= DELAY_MAX_NANOS) {
             timers.add(now() + delayNanos, timer);
@@ -343,11 +346,20 @@ final class Incarnation implements ThreadedHost, Receiver {
     @Override
     public void send(int to, byte[] message, String label) {
         checkOnLoop("send");
+        sampleCaller();
         if (cursor.isRunning()) {
             byte[] copy = message.clone();
             at(cursor.now(), () -> dispatch("send", () -> supervisor.network.send(id(), to, copy, label)));
         } else if (!dead && halting == null) {
             supervisor.network.send(id(), to, message, label);
+        }
+    }
+
+    /** The threads of a machine take their own samples, because its network stack also sends and sets timers. */
+    private void sampleCaller() {
+        EventSamples samples = supervisor.world.samples();
+        if (samples.isDue() && booted != null && !runsOnAnyThread()) {
+            samples.add("node " + id(), Optional.empty());
         }
     }
 

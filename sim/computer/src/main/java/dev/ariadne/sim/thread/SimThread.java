@@ -16,6 +16,7 @@ import dev.ariadne.sim.schedule.SiteCoverage.Use;
 import dev.ariadne.sim.schedule.StepVisits;
 import dev.ariadne.sim.schedule.Thresholds;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.EventSamples;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -215,6 +216,10 @@ public final class SimThread extends ProcessGuest {
         boolean wasInside = inside;
         inside = true;
         try {
+            EventSamples samples = threads.host.world().samples();
+            if (samples.isDue() && !killed) {
+                samples.add(threads.owner.name(), startLine());
+            }
             if (!monitors.yieldWithoutMonitor()) {
                 SimThread next = killed ? null : threads.relay.runOn(this);
                 if (next != this) {

@@ -68,6 +68,8 @@ public final class World {
 
     private boolean isEvaluating;
 
+    private final EventSamples samples = new EventSamples(this);
+
     /** Set when another thread starts to run events, and cleared when the driver has completed the work that thread left for it. */
     private boolean hasMoved;
 
@@ -137,6 +139,11 @@ public final class World {
     /** Returns the number of events that have run. */
     public long steps() {
         return steps;
+    }
+
+    @Internal
+    public EventSamples samples() {
+        return samples;
     }
 
     public Trace trace() {

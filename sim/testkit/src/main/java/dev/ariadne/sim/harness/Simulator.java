@@ -146,6 +146,7 @@ public final class Simulator {
         this.budget = budget;
         world = new World(given.seed(), trace, given.reseeds());
         world.vary(new Variations(spec.variations(), variation -> faults.saveKnob(variation.knob, "true")));
+        world.samples().expectLimit(budget.events());
         alarms = new Alarms(world::now, this::hasStalled);
         checks = new Checks(alarms, name -> trace.signal(world.now(), name));
         reference = references.apply(faults);
@@ -540,7 +541,8 @@ public final class Simulator {
             running = false;
         }
         if (stop == World.Stop.STEPS) {
-            overBudget("still running after " + budget.events() + " events");
+            overBudget("still running after " + budget.events() + " events"
+                    + world.samples().describe());
         } else if (stop == World.Stop.TIME && world.now() < wanted) {
             overBudget("still running after " + Duration.ofNanos(budget.nanos()) + " of simulated time");
         }
