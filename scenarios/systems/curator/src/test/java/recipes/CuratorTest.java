@@ -114,7 +114,7 @@ class CuratorTest {
         sim.focusOn("org.apache.curator.framework.recipes");
         sim.timeout(Duration.ofMinutes(5));
         sim.invariant("at most one holder", () -> holders.size() <= 1);
-        sim.server("zookeeper", ZooKeeperServerMain.class, "2181", "/data", "500")
+        var server = sim.server("zookeeper", ZooKeeperServerMain.class, "2181", "/data", "500")
                 .property("zookeeper.admin.enableServer", "false")
                 .property("zookeeper.preAllocSize", "64")
                 .property("znode.container.checkIntervalMs", "1000")
@@ -127,7 +127,7 @@ class CuratorTest {
             participant.run(client, curator, sim.draws("participant", client.id()));
         });
         // Only the server is paused, because a paused client cannot notice that its session has expired.
-        sim.run(Faults.of(PARTITION, RESET, CRASH, PAUSE).during(Duration.ofSeconds(30)));
+        sim.run(Faults.of(PARTITION, RESET, CRASH, PAUSE).on(server).during(Duration.ofSeconds(30)));
     }
 
     private void enter(Client client) {

@@ -18,12 +18,18 @@ final class VariedTcp {
 
     private static final double LATER_SPLIT_PROBABILITY = 0.125;
 
+    /** Most packets are small, and each split adds a packet and a read. A process therefore splits fewer of them. */
+    private static final double SMALL_SPLIT_PROBABILITY = 0.25;
+
+    private static final double LATER_SMALL_SPLIT_PROBABILITY = 0.03;
+
     /** Null for an event-driven program, which chooses its own {@link StackSettings}. */
     private final @Nullable Variations variations;
 
     private final Draws draws;
     private final int segmentBytes;
     private long largePackets;
+    private long smallPackets;
 
     VariedTcp(Host host, boolean isMachine) {
         variations = isMachine && host instanceof ThreadedHost threaded
@@ -40,17 +46,29 @@ final class VariedTcp {
     /** Returns the parts in which a packet travels. Two parts are realistic, because a receiver's network card merges adjacent segments. */
     List<Packet> split(Packet packet) {
         int length = packet.data().length;
-        if (length <= segmentBytes
-                || packet.is(Packet.UDP)
-                || variations == null
-                || !variations.use(Variation.SMALL_SEGMENTS)
-                || (++largePackets > CERTAIN_SPLITS && !draws.chance(LATER_SPLIT_PROBABILITY))) {
+        if (length < 2 || packet.is(Packet.UDP) || variations == null) {
             return List.of(packet);
         }
-        int cut = segmentBytes * (1 + draws.nextInt((length - 1) / segmentBytes));
+        boolean isSmall = length <= segmentBytes;
+        Variation variation = isSmall ? Variation.SPLIT_WRITES : Variation.SMALL_SEGMENTS;
+        if (!variations.use(variation) || !(isSmall ? splitsSmallPacket() : splitsLargePacket())) {
+            return List.of(packet);
+        }
+        int cut = isSmall
+                ? 1 + draws.nextInt(length - 1)
+                : segmentBytes * (1 + draws.nextInt((length - 1) / segmentBytes));
         variations.recordExample(
-                Variation.SMALL_SEGMENTS, length + " bytes were sent as " + cut + " and " + (length - cut) + " bytes");
+                variation, length + " bytes were sent as " + cut + " and " + (length - cut) + " bytes");
         return List.of(packet.part(0, cut), packet.part(cut, length));
+    }
+
+    private boolean splitsLargePacket() {
+        return ++largePackets <= CERTAIN_SPLITS || draws.chance(LATER_SPLIT_PROBABILITY);
+    }
+
+    /** A segment can end at any byte, because a proxy or a receive window that is almost full determines its size. */
+    private boolean splitsSmallPacket() {
+        return draws.chance(++smallPackets <= CERTAIN_SPLITS ? SMALL_SPLIT_PROBABILITY : LATER_SMALL_SPLIT_PROBABILITY);
     }
 
     /**

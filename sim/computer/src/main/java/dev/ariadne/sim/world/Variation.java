@@ -17,6 +17,7 @@ public enum Variation {
     // Network
 
     SMALL_SEGMENTS("small-segments", "the bytes of one write to a socket arrive in several parts"),
+    SPLIT_WRITES("split-writes", "the bytes of a small write to a socket arrive in two parts"),
     MERGED_WRITES("merged-writes", "several writes to a socket can arrive in one read"),
     SMALL_SEND_BUFFER("small-send-buffer", "the send buffer of a socket holds only 85 KiB"),
     READY_ORDER("ready-order", "a selector does not report its channels in the order in which they were opened"),

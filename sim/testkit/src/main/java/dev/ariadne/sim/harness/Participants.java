@@ -456,10 +456,10 @@ final class Participants {
     }
 
     /** Must be called when test code on a machine sends a request. */
-    void requestSent() {
+    void requestSent(int sender) {
         requests++;
         if (window != null) {
-            window.requestSent();
+            window.requestSent(sender);
         }
     }
 

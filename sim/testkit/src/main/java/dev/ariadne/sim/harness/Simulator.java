@@ -157,7 +157,7 @@ public final class Simulator {
         supervisor.onSometimes(checks::sometimes);
         network.onRequest(id -> {
             if (supervisor.isSpared(id)) {
-                participants.requestSent();
+                participants.requestSent(id);
             }
         });
         nemesis = new Nemesis(world, supervisor, network, LinkQuality.GOOD);

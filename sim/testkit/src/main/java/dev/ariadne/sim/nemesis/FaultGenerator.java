@@ -96,7 +96,7 @@ final class FaultGenerator {
     }
 
     private Fault aimedAt(int node, String name, Draws draws) {
-        FaultScope one = new FaultScope(scope.servers(), scope.clients(), List.of(node), scope.exposed());
+        FaultScope one = new FaultScope(scope.servers(), scope.clients(), List.of(node), List.of(), scope.exposed());
         return FaultCounts.principal(name, new FaultGenerator(faults, one).generate(name, 0, draws))
                 .fault();
     }

@@ -8,9 +8,15 @@ import java.util.stream.Stream;
  *
  * @param servers the running processes that are not clients
  * @param victims the servers and clients at which faults are aimed
+ * @param pausableClients the clients that a pause can hit although they are not victims
  * @param exposed the processes that a {@link Fault.PowerLoss} would hit and restart, including any that the test keeps down
  */
-record FaultScope(List<Integer> servers, List<Integer> clients, List<Integer> victims, List<Integer> exposed) {
+record FaultScope(
+        List<Integer> servers,
+        List<Integer> clients,
+        List<Integer> victims,
+        List<Integer> pausableClients,
+        List<Integer> exposed) {
     /** Returns the servers and the clients. */
     List<Integer> all() {
         return Stream.concat(servers.stream(), clients.stream()).toList();

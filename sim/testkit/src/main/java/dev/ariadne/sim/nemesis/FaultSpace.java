@@ -12,6 +12,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * @param customKinds those of the names that belong to custom faults, which may equal the name of a kind that the test has not requested
  * @param customMachines the only machine that a custom fault can hit, for the custom faults that have one
  * @param victims the servers and clients at which faults are aimed
+ * @param pausableClients the clients that a pause can hit although they are not victims
  * @param allowsTotalPowerLoss whether a {@link Fault.PowerLoss} would hit only victims
  * @param isStartup whether the window covers the first start of the servers, and not the work of the clients
  */
@@ -23,6 +24,7 @@ public record FaultSpace(
         List<Integer> servers,
         List<Integer> clients,
         List<Integer> victims,
+        List<Integer> pausableClients,
         boolean allowsTotalPowerLoss,
         boolean isStartup,
         Timing timing) {
@@ -57,6 +59,7 @@ public record FaultSpace(
                 servers,
                 List.of(client),
                 servers,
+                List.of(),
                 true,
                 false,
                 timing);

@@ -67,6 +67,7 @@ public final class FaultWindow {
     private @Nullable StartupFaults startup;
     private @Nullable Rollouts rollouts;
     private @Nullable FaultSeries series;
+    private @Nullable ClientPauses clientPauses;
     private boolean isExtended;
 
     /** The time at which the outages so far end, and the time at which the system should have recovered from them. Both need an overrun. */
@@ -208,7 +209,10 @@ public final class FaultWindow {
                     victim.name());
         }
         List<Integer> victims = faults.victims().stream().map(Machine::id).toList();
-        return new FaultScope(servers, clients, victims.isEmpty() ? servers : victims, supervisor.exposed());
+        // The pause of a client matters if another client can take over its lease. It only delays a client that is
+        // alone.
+        List<Integer> pausable = victims.isEmpty() && clients.size() > 1 ? clients : List.of();
+        return new FaultScope(servers, clients, victims.isEmpty() ? servers : victims, pausable, supervisor.exposed());
     }
 
     private OptionalInt holderOf(String role) {
@@ -238,6 +242,7 @@ public final class FaultWindow {
                 scope.servers(),
                 scope.clients(),
                 scope.victims(),
+                scope.pausableClients(),
                 scope.coversAll(generator.crashable()),
                 isStartup,
                 faults.timing());
@@ -355,6 +360,13 @@ public final class FaultWindow {
                 }
             });
         }
+        // In the other runs, all clients keep working, so that their operations overlap as often as possible.
+        if (world.seed() % 2 != 0
+                && faults.kinds().contains(FaultKind.PAUSE)
+                && rotation.contains(FaultKind.PAUSE.name())) {
+            clientPauses = new ClientPauses(
+                    scope.pausableClients(), faults.outageMaxNanos(), world.draws("faults.client-pauses", world.now()));
+        }
         Duration interval = faults.interval();
         if (interval != null) {
             startTimer(interval.toNanos());
@@ -383,7 +395,10 @@ public final class FaultWindow {
     }
 
     /** Must be called when a client sends a request. */
-    public void requestSent() {
+    public void requestSent(int sender) {
+        if (clientPauses != null && world.now() <= endNanos) {
+            clientPauses.after(sender, world.now()).ifPresent(pause -> inject(FaultKind.PAUSE.name(), pause));
+        }
         if (rollouts != null) {
             rollouts.requestSent();
         }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * sim.run(Faults.of(CRASH, PARTITION, PAUSE).during(Duration.ofSeconds(20)));
  * }</pre>
  *
- * <p>Process and disk faults hit servers. Network faults also hit the links between servers and clients. A kind that cannot occur on the
- * test's machines is an error.
+ * <p>Process and disk faults hit servers. Network faults also hit the links between servers and clients, and {@code PAUSE} also hits the clients
+ * if they run on several machines. A kind that cannot occur on the test's machines is an error.
  */
 public final class Faults {
     private static final Duration DEFAULT_WINDOW = Duration.ofSeconds(30);
@@ -180,7 +180,7 @@ public final class Faults {
         return with(copy -> copy.rollouts.add(rollout));
     }
 
-    /** Aims the faults at the given machines instead of all servers. A client can be paused, slowed or disconnected, but not crashed. */
+    /** Aims the faults at the given machines instead of all servers. No other client is then paused. A client can be paused, slowed or disconnected, but not crashed. */
     public Faults on(Machine... machines) {
         return on(List.of(machines));
     }

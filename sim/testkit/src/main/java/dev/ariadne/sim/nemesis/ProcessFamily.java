@@ -132,9 +132,14 @@ final class ProcessFamily implements FaultFamily {
 
     @Override
     public void placeAtMessage(StepFaults step, int peer) {
-        if (peer != step.machine && step.space.victims().contains(peer)) {
+        boolean isToClient = step.space.pausableClients().contains(peer);
+        if (peer != step.machine && (isToClient || step.space.victims().contains(peer))) {
             // The receiver then acts on a message that has become old, such as the grant of a lease.
-            step.add(StepFaults.RECEIVER_PAUSE, LATE, new Fault.Pause(peer, step.outage), FaultKind.PAUSE);
+            Fault pause = new Fault.Pause(peer, step.outage);
+            step.add(StepFaults.RECEIVER_PAUSE, isToClient ? EARLY : LATE, pause, FaultKind.PAUSE);
+        }
+        if (step.space.pausableClients().contains(step.machine)) {
+            step.add(StepFaults.PAUSE, LATE, new Fault.Pause(step.machine, step.outage), FaultKind.PAUSE);
         }
         if (step.space.canCrash(step.machine)) {
             step.add("stop", LATE, new Fault.Stop(step.machine, step.outage), FaultKind.STOP);

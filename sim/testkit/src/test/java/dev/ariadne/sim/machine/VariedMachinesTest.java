@@ -78,6 +78,13 @@ class VariedMachinesTest {
     }
 
     @Test
+    void small_write_can_arrive_in_parts() {
+        Simulation small = firstReads(20);
+        assertThat(regular(small)).containsOnly(20L);
+        assertThat(varied(Variation.SPLIT_WRITES, small)).contains(20L).anyMatch(count -> count < 20);
+    }
+
+    @Test
     void two_writes_can_arrive_in_one_read() {
         Simulation simulation = firstReads(10, 20);
         assertThat(regular(simulation)).containsOnly(10L);

@@ -36,7 +36,11 @@ final class RecordedRun {
     }
 
     RecordedRun(FaultKind... kinds) throws IOException {
-        space = FaultSpace.ofServers(List.of(kinds), List.of(1, 2), 3, WINDOW, OUTAGE);
+        this(FaultSpace.ofServers(List.of(kinds), List.of(1, 2), 3, WINDOW, OUTAGE));
+    }
+
+    RecordedRun(FaultSpace space) throws IOException {
+        this.space = space;
         sim.nemesis().history().add(new FaultHistory.Window(0, space));
         Cursor cursor = new Cursor();
         disk.attach(cursor, sim.world().draws("disk"));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.KindInfo;
 import dev.ariadne.sim.nemesis.KindInfo.Place;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +116,21 @@ class TrialFinderTest {
 
         assertThat(pauses).map(Trial::span).containsExactly(OUTAGE, 1_100_000_000L, 900_000_000L);
         assertThat(pauses).map(Trial::rank).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void one_of_several_clients_is_paused_before_a_response_and_before_a_request() throws IOException {
+        FaultSpace.Timing timing = new RecordedRun(PAUSE).space.timing();
+        List<Integer> server = List.of(1);
+        List<Integer> clients = List.of(2, 3);
+        FaultSpace space = new FaultSpace(
+                List.of("PAUSE"), List.of(), new TreeMap<>(), server, clients, server, clients, true, false, timing);
+
+        assertThat(atSteps(new RecordedRun(space).sends(3, 1, 1, 5).sends(1, 3, 2, 6)))
+                .map(trial -> (Fault.AtSite) trial.lines().get(0).fault())
+                .filteredOn(aimed -> aimed.fault().equals(new Fault.Pause(3, OUTAGE)))
+                .map(Fault.AtSite::node)
+                .containsExactlyInAnyOrder(1, 3);
     }
 
     @Test
