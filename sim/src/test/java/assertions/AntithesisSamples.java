@@ -33,6 +33,63 @@ class AntithesisSamples {
         }
     }
 
+    /** Has no assertion that runs, and only its last two assertions may stay unreached. */
+    static final class Refunds {
+        private Refunds() {}
+
+        static void refund(int amount, String[] accounts) {
+            if (amount > 100) {
+                Assert.alwaysLessThan(
+                        amount,
+                        1_000,
+                        "a refund has a limit",
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("account", accounts.length > 0 ? accounts[0] + "!" : "none")
+                                .put("cents", amount * 100L));
+                Audit.record();
+                Assert.sometimes(true, "refund of " + amount, null);
+                Assert.alwaysOrUnreachable(true, "optional", null);
+                Assert.unreachable("impossible", null);
+            }
+        }
+    }
+
+    /** No run loads this class. */
+    static final class Audit {
+        private Audit() {}
+
+        static void record() {
+            Assert.reachable("a refund was audited", null);
+        }
+    }
+
+    public static final class Shop {
+        private Shop() {}
+
+        public static void main(String[] args) {
+            Refunds.refund(5, args);
+        }
+    }
+
+    @SimTest(seeds = 1, reachAll = true)
+    void server_without_a_large_refund(Sim sim) {
+        Played.once(sim, "shop", Shop.class);
+        sim.runFor(Duration.ofSeconds(1));
+    }
+
+    @SimTest(seeds = 1, reachAll = true)
+    void client_without_a_large_refund(Sim sim) {
+        sim.client("shop", client -> Refunds.refund(5, new String[0]));
+        sim.run();
+    }
+
+    @SimTest(seeds = 1, reachAll = true)
+    void client_with_other_code(Sim sim) {
+        sim.client("auditor", client -> Audit.record());
+        sim.run();
+    }
+
     @SimTest(seeds = 1)
     void overdraft(Sim sim) {
         Played.once(sim, "bank", Bank.class, "-20");

@@ -35,7 +35,9 @@ import searching.Launches;
 /** Runs programs that call the real Antithesis SDK on machines. */
 class AntithesisTest {
     private static final Launches SAMPLES = new Launches(AntithesisSamples.class);
-    private static final String NAME = "the property";
+
+    /** A constant would declare the assertion in every run of the program, regardless of the method that it calls. */
+    private static final String NAME = String.join(" ", "the", "property");
 
     /** Calls the SDK method that its first argument names, with the values in its second argument. */
     public static final class Program {
@@ -273,6 +275,18 @@ class AntithesisTest {
                 .singleElement()
                 .asString()
                 .contains("No run reached: an account is rich");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"server_without_a_large_refund", "client_without_a_large_refund"})
+    void an_assertion_that_never_runs_is_unreached(String test) {
+        assertThat(SAMPLES.report(test))
+                .containsPattern("(?m)No run reached: a refund has a limit, a refund was audited$");
+    }
+
+    @Test
+    void the_assertions_of_other_tests_are_not_expected() {
+        assertThat(SAMPLES.failures("client_with_other_code")).isEmpty();
     }
 
     @Test

@@ -47,6 +47,7 @@ class PausedClientsTest {
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
+        @SuppressWarnings("AddressSelection")
         private static long query() throws IOException {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress("clock", 7000), 300);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.agent.bytecode.DeclaredAssertions.Member;
 import dev.ariadne.sim.file.ProjectFolder;
 import dev.ariadne.sim.hook.process.SecurityManagers;
 import dev.ariadne.sim.loading.ProgramSource;
@@ -118,8 +119,12 @@ interface Body {
         }
     }
 
-    /** Code of the test, which runs with the test's classes. */
-    record Code(Task task, ProgramSpace space, Object testCode) implements Body {
+    /**
+     * Code of the test, which runs with the test's classes.
+     *
+     * @param callers see {@link AssertionCatalog#callers}
+     */
+    record Code(Task task, ProgramSpace space, Object testCode, List<Member> callers) implements Body {
         static Code of(Task task) {
             return of(task, task);
         }
@@ -127,7 +132,7 @@ interface Body {
         /** Runs a task with the classes of the test code that it wraps. */
         static Code of(Task task, Object testCode) {
             if (testCode.getClass().getClassLoader() instanceof ProgramSpace space) {
-                return new Code(task, space, testCode);
+                return new Code(task, space, testCode, AssertionCatalog.callers(space));
             }
             throw new IllegalStateException("only the code of a @SimTest can run on a machine, and "
                     + testCode.getClass().getName()

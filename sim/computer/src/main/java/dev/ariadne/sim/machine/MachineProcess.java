@@ -47,7 +47,7 @@ final class MachineProcess extends JdkState implements Booted {
     private final MachineProgram program;
     final Machine machine;
     final Body body;
-    private final ProgramSpace space;
+    final ProgramSpace space;
     final UserClasses userClasses;
     private final ProcessExit shutdown;
     private final ThreadGroup group;

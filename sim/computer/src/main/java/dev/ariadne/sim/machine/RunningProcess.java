@@ -6,10 +6,12 @@ import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.socket.Repetitions;
 import dev.ariadne.sim.socket.SocketUsage;
 import dev.ariadne.sim.thread.SimThread;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +85,11 @@ public final class RunningProcess {
 
     public boolean isTestCode(String className) {
         return process.body instanceof Body.Code && isBesideEntryClass(className);
+    }
+
+    /** Returns the messages of the assertions that the process should reach; see {@link AssertionCatalog#of}. */
+    public Set<String> declaredAssertions(Collection<StackTraceElement> asserting) {
+        return AssertionCatalog.of(process.body, process.space, process.userClasses, asserting);
     }
 
     /** Returns whether the test method itself runs in this process. */

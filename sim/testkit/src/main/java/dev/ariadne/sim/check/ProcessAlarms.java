@@ -137,6 +137,7 @@ final class ProcessAlarms implements ProcessListener {
     public void processEnded() {
         periodicTasks.processEnded();
         deadThreads.processEnded();
+        assertions.declareAll(process);
         assertions.reportRemaining();
     }
 

@@ -1,11 +1,16 @@
 package dev.ariadne.sim.check;
 
 import dev.ariadne.sim.hook.AntithesisHooks;
+import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.thread.Stacks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +31,9 @@ final class ProgramAssertions implements AntithesisHooks.Listener {
      */
     private final List<Failure> unreported = new ArrayList<>();
 
+    /** The first line that has run each assertion. */
+    private final Map<String, StackTraceElement> callers = new TreeMap<>();
+
     ProgramAssertions(Checks checks, ThreadedHost host, String machine, Consumer<String> log) {
         this.checks = checks;
         this.host = host;
@@ -35,7 +43,10 @@ final class ProgramAssertions implements AntithesisHooks.Listener {
 
     @Override
     public void passed(String name) {
-        SimThread.simulate(() -> checks.always(name, true, () -> ""));
+        SimThread.simulate(() -> {
+            noteCaller(name);
+            checks.always(name, true, () -> "");
+        });
     }
 
     @Override
@@ -54,7 +65,25 @@ final class ProgramAssertions implements AntithesisHooks.Listener {
 
     @Override
     public void sometimes(String name, boolean condition) {
-        SimThread.simulate(() -> checks.sometimes(name, condition));
+        SimThread.simulate(() -> {
+            noteCaller(name);
+            checks.sometimes(name, condition);
+        });
+    }
+
+    private void noteCaller(String name) {
+        callers.computeIfAbsent(
+                name,
+                any -> Stream.of(Stacks.ofCurrentThread())
+                        .filter(frame -> Stacks.isOfProgram(frame)
+                                && !frame.getClassName().contains("com.antithesis.sdk."))
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    /** Declares the assertions of a process, so that those which have never run count as unreached. */
+    void declareAll(RunningProcess process) {
+        process.declaredAssertions(callers.values()).forEach(checks::declare);
     }
 
     @Override
