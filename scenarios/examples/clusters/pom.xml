@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ariadne</groupId>
-      <artifactId>ariadne-checker</artifactId>
+      <artifactId>ariadne-sim-histories</artifactId>
       <version>${ariadne.version}</version>
       <scope>test</scope>
     </dependency>

@@ -13,7 +13,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.ariadne</groupId>
-      <artifactId>ariadne-sim</artifactId>
+      <artifactId>ariadne-host-runtime</artifactId>
+      <version>0.8.0</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim-histories</artifactId>
       <version>0.8.0</version>
       <scope>test</scope>
     </dependency>

@@ -156,6 +156,14 @@ class HistoryWorkloadTest {
     }
 
     @Test
+    void an_operation_keeps_its_latency_when_earlier_ones_are_removed() throws Exception {
+        replay(register(Bug.NONE), "op 1000000 node5 read", "op 90000000 node5 write 7");
+        long end = operations().get(1).completed().nanos();
+        replay(register(Bug.NONE), "op 90000000 node5 write 7");
+        assertThat(operations().get(0).completed().nanos()).isEqualTo(end);
+    }
+
+    @Test
     void a_plan_without_operations_generates_them_unless_it_says_that_it_lists_them() throws Exception {
         replay(register(Bug.NONE), CRASH);
         assertThat(operations()).hasSizeGreaterThan(100);

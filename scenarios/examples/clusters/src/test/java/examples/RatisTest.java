@@ -8,9 +8,10 @@ import static java.time.Duration.ofSeconds;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.report.Durability;
-import dev.ariadne.checker.report.Linearizability;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.histories.Call;
+import dev.ariadne.sim.histories.HistoryWorkload;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
 import java.util.List;
@@ -25,19 +26,14 @@ class RatisTest {
                         node -> List.of(node.name(), node.cluster().addresses(6000)))
                 .readyOnPort(6000);
 
-        Recorder history = new Recorder();
-        sim.clients(3, client -> {
-            try (WordsClient words = new WordsClient(nodes.addresses(6000))) {
-                for (int i = 0; i < 20; i++) {
-                    String word = client.id() + "." + i;
-                    history.write(client.id(), word, () -> words.add(word));
-                    history.read(client.id(), words::last);
-                }
-            }
-        });
-        sim.run(Faults.of(PARTITION, PAUSE).during(ofSeconds(10)));
-
-        Linearizability.assertHolds(Models.register(), history);
+        HistoryWorkload.Generator generator =
+                (random, unique) -> random.nextBoolean() ? Call.read(null) : Call.write(null, "word" + unique);
+        HistoryWorkload.of(sim, Models.register(), generator)
+                .clients(3, () -> {
+                    WordsClient words = new WordsClient(nodes.addresses(6000));
+                    return call -> call.isRead() ? words.last() : words.add((String) call.input());
+                })
+                .run(Faults.of(PARTITION, PAUSE).during(ofSeconds(10)));
     }
 
     @SimTest(seeds = 2, hangSeconds = 200)

@@ -23,8 +23,8 @@ final class WordsClient implements AutoCloseable {
                 .build();
     }
 
-    void add(String word) throws IOException {
-        content(raft.io().send(Message.valueOf(word)));
+    String add(String word) throws IOException {
+        return content(raft.io().send(Message.valueOf(word)));
     }
 
     List<String> all() throws IOException {

@@ -14,6 +14,8 @@ import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.report.Linearizability;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.histories.Call;
+import dev.ariadne.sim.histories.HistoryWorkload;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
@@ -21,6 +23,8 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Random;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class CounterTest {
@@ -29,18 +33,22 @@ class CounterTest {
         Cluster nodes = sim.cluster("n", 3, CounterServer.class, CounterTest::arguments);
         nodes.readyOnPort(8000).mustStayUp();
 
-        Recorder history = new Recorder().treatAsFailed(ConnectException.class);
-        sim.clients(3, client -> {
-            for (int i = 0, done = 0; client.faultsAreActive() || done < 10; i++) {
-                String host = "n" + (1 + (client.id() + i) % 3);
-                var increment = history.call(client.id(), "increment", null, () -> send(host, "POST"));
-                done += increment.ok() ? 1 : 0;
-                history.read(client.id(), () -> send(host, "GET"));
-                Thread.sleep(200);
-            }
-        });
-        sim.run(Faults.of(CRASH, POWER_LOSS, PARTITION).duringStartup().during(ofSeconds(20)));
+        HistoryWorkload workload = HistoryWorkload.of(sim, new CounterModel(), CounterTest::generate)
+                .clients(3, call -> send("n" + new Random().nextInt(1, 4), call.isRead() ? "GET" : "POST"))
+                .treatAsFailed(ConnectException.class);
+        workload.run(Faults.of(CRASH, POWER_LOSS, PARTITION).duringStartup().during(ofSeconds(20)));
 
+        // After enough increments for a snapshot, a restarted node must return the same value.
+        Recorder history = workload.history();
+        sim.call(client -> {
+            for (int done = 0; done < 30; ) {
+                done += history.call(client.id(), "increment", null, () -> send("n1", "POST"))
+                                .ok()
+                        ? 1
+                        : 0;
+            }
+            return null;
+        });
         nodes.machine(1).kill();
         nodes.machine(1).start();
         sim.awaitReady();
@@ -57,6 +65,10 @@ class CounterTest {
         Counter copy = new Counter();
         copy.restore(original.snapshot().iterator());
         assertEquals(1, copy.value());
+    }
+
+    private static Call generate(RandomGenerator random, long unique) {
+        return random.nextBoolean() ? Call.read(null) : new Call("increment", null, null);
     }
 
     private static List<String> arguments(Cluster.Node node) {

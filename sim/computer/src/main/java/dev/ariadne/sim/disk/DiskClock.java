@@ -107,6 +107,7 @@ final class DiskClock {
         if (cursor == null) {
             return start;
         }
+        world.align(latency, start);
         long nanos = timing.draw(call, bytes, latency);
         cursor.advance(faults.isQuiet(start) ? nanos : faults.end(call, start, cursor.begun(), nanos) - start);
         if (isShared && call == DiskCall.SYNC) {

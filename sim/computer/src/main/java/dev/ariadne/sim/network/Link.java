@@ -77,7 +77,14 @@ final class Link {
     }
 
     /** Decides the random delay and faults of the next message, using the current quality. */
-    Fate next() {
+    Fate next(World world) {
+        long now = world.now();
+        world.align(delay, now);
+        world.align(loss, now);
+        world.align(duplicate, now);
+        world.align(duplicateDelay, now);
+        world.align(corrupt, now);
+        world.align(corruptWhere, now);
         long nanos = quality.latency().nanos(delay.nextDouble());
         boolean twice = duplicate.chance(quality.duplicate());
         long secondAfter = (long) (duplicateDelay.nextDouble() * (quality.duplicateNanos() + 1));

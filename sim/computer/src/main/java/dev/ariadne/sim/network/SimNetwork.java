@@ -92,7 +92,7 @@ public final class SimNetwork {
     /** Sends a message; {@code label} names its kind in traces. */
     public void send(int from, int to, byte[] message, String label) {
         Link link = link(from, to);
-        Link.Fate fate = link.next();
+        Link.Fate fate = link.next(world);
         link.sent++;
         byte[] copy = message.clone();
         record(EventKind.SEND, link, copy, label);

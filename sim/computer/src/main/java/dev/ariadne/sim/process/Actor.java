@@ -55,6 +55,7 @@ final class Actor<J, A> {
         queue = new ArrayList<>();
         Supervisor supervisor = incarnation.supervisor;
         long now = supervisor.world.now();
+        supervisor.world.align(handOff, now);
         long nanos = supervisor.handOffNanos(handOff) * incarnation.process.handOffFactor;
         incarnation.at(now + (long) (nanos * supervisor.jobsRunAt()), () -> run(jobs, now, now + nanos));
     }

@@ -20,6 +20,7 @@ public final class Draws implements RandomGenerator {
     private final @Nullable LongSupplier mask;
 
     private long count;
+    private long restartedAt = -1;
 
     Draws(long key, @Nullable LongSupplier mask) {
         this.key = key;
@@ -37,6 +38,14 @@ public final class Draws implements RandomGenerator {
             key = Mixer.fold(key, Mixer.mix(part + Mixer.GOLDEN));
         }
         return Mixer.mix(key);
+    }
+
+    /** Continues at a position that depends only on a time, unless the stream has already done so for that time. */
+    void restartAt(long time) {
+        if (time != restartedAt) {
+            restartedAt = time;
+            count = Mixer.mix(time);
+        }
     }
 
     @Override

@@ -44,6 +44,8 @@ public final class World {
     /** The time of the current event, or the deadline that was reached. It never decreases. */
     private long now;
 
+    private boolean keysLatenciesByTime;
+
     private long steps;
     private long epochNanos = USUAL_EPOCH_NANOS;
     private Variations variations = Variations.none();
@@ -156,6 +158,23 @@ public final class World {
      */
     public Draws draws(String label, long... entity) {
         return new Draws(Draws.key(seed, label, entity), reseeds.isEmpty() ? null : () -> maskAt(now));
+    }
+
+    /**
+     * From now on, the latency and the loss of a message or a disk call depend on its time, instead of on the number of earlier ones. An operation
+     * then meets the same latencies when shrinking has removed other operations.
+     */
+    @Internal
+    public void keyLatenciesByTime() {
+        keysLatenciesByTime = true;
+    }
+
+    /** Must be called before a stream generates the latency of something that begins at the given time. */
+    @Internal
+    public void align(Draws latencies, long time) {
+        if (keysLatenciesByTime) {
+            latencies.restartAt(time);
+        }
     }
 
     /** Like {@link #draws}, for choices that belong to the given time but may be computed earlier or later. */

@@ -2,7 +2,8 @@
  * Joins the simulator and the checker, which do not depend on each other.
  *
  * <p>A client waits for a response, pauses, and starts its next operation. The plan records the absolute time of that start. Removing an operation
- * from a plan therefore leaves the others where they were, relative to the faults.
+ * from a plan therefore leaves the others where they were, relative to the faults. In a run without machines, they also keep their latencies; see
+ * {@code World.keyLatenciesByTime}.
  */
 @NullMarked
 package dev.ariadne.sim.histories;

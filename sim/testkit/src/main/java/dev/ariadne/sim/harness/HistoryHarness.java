@@ -46,6 +46,9 @@ public final class HistoryHarness {
     }
 
     void faultsBegin(long windowNanos) {
+        if (!starts.isEmpty() && !simulator.hasMachines()) { // the threads of machines never keep their exact times
+            simulator.world.keyLatenciesByTime();
+        }
         starts.forEach(action -> action.accept(windowNanos));
         starts.clear();
     }
