@@ -14,6 +14,7 @@ import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.report.FailureReport;
+import dev.ariadne.sim.engine.report.PageFiles;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.report.TracedRun;
 import dev.ariadne.sim.engine.run.OutputFolder;
@@ -216,15 +217,16 @@ final class OnMachineRunner {
     /** Repeats the run of a test factory with a trace, and returns a function that writes the report for a dynamic test's exception. */
     private Function<Throwable, SimFailure> reportsOf(Ended run, SeedFailure failure) {
         Sim sim = run.sim();
-        Map<String, String> files = TracedRun.saved(runner, sim.seed(), run.given(), Diagnoser.stemOf(run))
-                .files();
+        String stem = Diagnoser.stemOf(run);
+        TracedRun traced = TracedRun.saved(runner, sim.seed(), run.given(), stem);
+        PageFiles.write(traced, runner.folder, stem, runner.replay);
         return thrown -> {
             Violation violation = new Violation(
                     FailureType.UNCAUGHT.label, failure.violation().at(), thrown.toString());
             FailureReport report = new FailureReport(new SeedFailure(sim.seed(), "", violation, thrown));
             return new SimFailure(
                     report.with("Replay", runner.replay.text())
-                            .with(files)
+                            .with(traced.files())
                             .details(sim)
                             .lines(),
                     thrown);

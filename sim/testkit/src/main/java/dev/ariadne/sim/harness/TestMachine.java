@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import dev.ariadne.sim.hook.process.ProcessHooks;
 import dev.ariadne.sim.machine.DriverCalls;
 import dev.ariadne.sim.machine.Machine;
@@ -67,7 +68,21 @@ public final class TestMachine {
                 return forwardedPorts.get(port);
             }
         });
-        ServiceLoader.load(Customizer.class, classes).forEach(customizer -> customizer.customize(this));
+        Customizers.of(classes).providers.forEach(provider -> provider.get().customize(this));
+    }
+
+    /** A loader keeps this list, because searching the class path would take a twentieth of a short run. */
+    private record Customizers(List<ServiceLoader.Provider<Customizer>> providers) {
+        static Customizers of(ClassLoader loader) {
+            Map<Object, Object> attachments = ProgramLoaders.attachments(loader);
+            if (!attachments.containsKey(Customizers.class)) {
+                attachments.put(
+                        Customizers.class,
+                        new Customizers(ServiceLoader.load(Customizer.class, loader).stream()
+                                .toList()));
+            }
+            return (Customizers) Objects.requireNonNull(attachments.get(Customizers.class));
+        }
     }
 
     /** Marks the current process as the test's. */

@@ -89,7 +89,8 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
     }
 
     /**
-     * Like {@link #of}, but also writes the trace, plan, page, logs and attachments to the runner's folder.
+     * Like {@link #of}, but also writes the trace, plan, logs and attachments to the runner's folder. The caller must write the page with
+     * {@link PageFiles}, when it has examined the run.
      *
      * @param stem the common prefix of the file names
      */
@@ -126,7 +127,6 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
             Simulator.of(ended.sim())
                     .attachments()
                     .forEach((name, text) -> folder.write(stem + "." + name, Secrets.maskLearned(text.get())));
-            folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));
         }
         saveLogs(MachineLogs.of(chronicle), folder, stem).ifPresent(logs -> saved.put(LOGS, logs));
