@@ -3,9 +3,12 @@ package races;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -38,13 +41,16 @@ class InitializerSwitchTest {
     @Test
     void class_that_creates_its_subclass_deadlocks_in_some_schedule() {
         Sim failed = LongStream.rangeClosed(1, 50)
-                .mapToObj(seed -> Plays.play(seed, SHAPES))
+                .mapToObj(seed ->
+                        Simulator.play(SHAPES, RunSpec.ofSeed(seed).searchingDataRaces(), Budget.USUAL, new Trace()))
                 .filter(sim -> sim.violation() != null)
                 .findFirst()
                 .orElseThrow();
 
         assertThat(String.valueOf(failed.violation()))
                 .contains(SourceLines.of(InitializerSwitchTest.class, "subclass"));
+        assertThat(Plays.hash(Plays.replay(Simulator.of(failed).plan(), SHAPES)))
+                .isEqualTo(Plays.hash(failed));
         assertThat(Simulator.of(failed).schedule().switches())
                 .anyMatch(preemption -> preemption.site().contains("~initialize-InitializerSwitchTest$"));
     }

@@ -96,10 +96,10 @@ public final class CodeSite {
                 "");
     }
 
-    /** Returns the site at which a source line initializes a class. One line can initialize several classes. */
+    /** Returns the access site at which a source line initializes a class. One line can initialize several classes. */
     public static CodeSite initializing(StackTraceElement line, String className) {
         String type = className.substring(className.lastIndexOf('.') + 1);
-        return of(nameOf(line) + "~initialize-" + type.replace(' ', '_'), line, Kind.INITIALIZE, type, "");
+        return of(nameOf(line) + "~initialize-" + type.replace(' ', '_') + ACCESS, line, Kind.INITIALIZE, type, "");
     }
 
     public boolean isStep() {

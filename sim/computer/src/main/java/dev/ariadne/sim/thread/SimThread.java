@@ -144,17 +144,13 @@ public final class SimThread extends ProcessGuest {
     }
 
     /**
-     * Passes the switch point at the start of the static initializer of one of the user's classes. Another thread can then claim a class that this
-     * initializer needs. Classes of libraries have no such point, because a framework initializes thousands of them.
+     * Passes the access site at the start of the static initializer of one of the user's classes. Another thread can then claim a class that this
+     * initializer needs. Classes of libraries have no such site, because a framework initializes thousands of them.
      */
     public void beforeInitializer(Class<?> type) {
-        if (!threads.isAnyReady() || !threads.schedule.isOwn(type.getName())) {
-            return;
+        if (threads.schedule.observesAccesses() && threads.isAnyReady() && threads.schedule.isOwn(type.getName())) {
+            access(simulate(() -> initializingSite(type.getName()).index()));
         }
-        int before = site;
-        site = simulate(() -> initializingSite(type.getName()).index());
-        point();
-        site = before;
     }
 
     private static CodeSite initializingSite(String className) {
