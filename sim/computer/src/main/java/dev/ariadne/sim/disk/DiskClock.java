@@ -35,6 +35,9 @@ final class DiskClock {
     /** Whether several callers use the disk and wait for one another. */
     boolean isShared;
 
+    /** The name of the call in progress, as traces show it. */
+    private String operation = "";
+
     DiskClock(World world, DiskTiming timing, DiskFaults faults, Draws latency) {
         this.world = world;
         this.timing = timing;
@@ -88,6 +91,7 @@ final class DiskClock {
             cursor.advance(Math.max(0, lastEnd - cursor.now()));
         }
         long start = cursor.now();
+        operation = what;
         verify(
                 start >= lastEnd,
                 "disk used by two jobs at once: %s of %s at %s, before %s",
@@ -117,7 +121,7 @@ final class DiskClock {
             lastEnd = cursor.now();
         }
         completions += call == DiskCall.META ? 0 : 1;
-        faults.hit(call, start, cursor.now());
+        faults.hit(call, operation, start, cursor.now());
         return cursor.now();
     }
 

@@ -4,8 +4,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -30,6 +33,9 @@ public final class DiskFaults {
     private long quietFrom;
 
     private long quietUntil;
+
+    private final Set<String> operations = new LinkedHashSet<>();
+    private long errors;
 
     DiskFaults(World world) {
         this.world = world;
@@ -107,13 +113,37 @@ public final class DiskFaults {
      */
     public void aim(@Nullable DiskCall call, long from, int count, int perMille, LongConsumer at) {
         checkArgument(count >= 1 && perMille >= 0, "no call is number %s, at %s thousandths", count, perMille);
-        aims.add(new Aim(call, from, count, perMille, at));
+        aims.add(new Aim(
+                (kind, operation) -> call == null || kind == call,
+                /* endsWithProcess= */ true,
+                from,
+                count,
+                perMille,
+                at));
+    }
+
+    /** Like {@link #aim}, for the first call of one of the {@link #operations}. A crash does not cancel this trigger, because that call can be rare. */
+    @Internal
+    public void aimAt(String operation, long from, int perMille, LongConsumer at) {
+        aims.add(new Aim((kind, name) -> name.equals(operation), /* endsWithProcess= */ false, from, 1, perMille, at));
+    }
+
+    /** Returns the names of the calls so far, except for those that only read. Traces show the same names, such as "rename". */
+    @Internal
+    public List<String> operations() {
+        return List.copyOf(operations);
     }
 
     /** Returns the number of calls of the given kind so far, counted in the same way as for {@link #aim}. */
     @SuppressWarnings("EnumOrdinal")
     public long calls(DiskCall call) {
         return calls[call.ordinal()];
+    }
+
+    /** Returns the number of calls so far that a fault has made fail, or has given a short or wrong result. */
+    @Internal
+    public long errors() {
+        return errors;
     }
 
     /** Cancels all faults and triggers. The faults still affect a job that has already begun. */
@@ -184,6 +214,7 @@ public final class DiskFaults {
                     && counted.call == call
                     && counted.covers(start, begun)
                     && counted.isLeft()) {
+                errors++;
                 return counted;
             }
         }
@@ -228,17 +259,21 @@ public final class DiskFaults {
         for (TimedDiskFault window : windows) {
             if (window instanceof TimedDiskFault.Full full && full.covers(start, begun)) {
                 full.meet();
+                errors++;
             }
         }
     }
 
     /** Notifies the triggers that wait for this call. */
     @SuppressWarnings("EnumOrdinal")
-    void hit(DiskCall call, long start, long end) {
+    void hit(DiskCall call, String operation, long start, long end) {
+        if (call != DiskCall.READ && !operation.equals("list") && !operation.equals("open")) {
+            operations.add(operation);
+        }
         calls[call.ordinal()]++;
         for (int i = 0; i < aims.size(); i++) {
             Aim aim = aims.get(i);
-            if ((aim.call == null || aim.call == call) && start >= aim.from && --aim.left == 0) {
+            if (aim.calls.test(call, operation) && start >= aim.from && --aim.left == 0) {
                 aims.remove(i--);
                 aim.at.accept(start + (long) ((end - start) * (aim.perMille / 1000.0)));
             }
@@ -252,18 +287,26 @@ public final class DiskFaults {
     void crashedAt(long time) {
         windows.forEach(window -> window.undoFrom(time));
         windows.removeIf(window -> window.isOver(time));
-        aims.removeIf(aim -> aim.from <= time);
+        aims.removeIf(aim -> aim.endsWithProcess && aim.from <= time);
     }
 
     private static final class Aim {
-        final @Nullable DiskCall call;
+        final BiPredicate<DiskCall, String> calls;
+        final boolean endsWithProcess;
         final long from;
         final int perMille;
         final LongConsumer at;
         int left;
 
-        Aim(@Nullable DiskCall call, long from, int count, int perMille, LongConsumer at) {
-            this.call = call;
+        Aim(
+                BiPredicate<DiskCall, String> calls,
+                boolean endsWithProcess,
+                long from,
+                int count,
+                int perMille,
+                LongConsumer at) {
+            this.calls = calls;
+            this.endsWithProcess = endsWithProcess;
             this.from = from;
             this.left = count;
             this.perMille = perMille;

@@ -22,6 +22,9 @@ final class Link {
     /** The effective quality. */
     LinkQuality quality;
 
+    /** The latency that is added to that of any quality. */
+    long permanentNanos;
+
     /** The number of active faults that cut this link. The link drops all messages while this number is positive. */
     int cuts;
 

@@ -6,11 +6,13 @@ import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.MovableEvent;
 import dev.ariadne.sim.world.World;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
@@ -45,8 +47,23 @@ public final class SimNetwork {
 
     private final List<IntConsumer> requestListeners = new ArrayList<>();
 
+    private Consumer<Arrival> interceptor = Arrival::deliver;
+    private String arrivingLabel = "";
+
     public SimNetwork(World world) {
         this.world = world;
+    }
+
+    /** Passes each arriving message to an interceptor, which decides whether and when it is delivered. */
+    @Internal
+    public void interceptWith(Consumer<Arrival> next) {
+        interceptor = next;
+    }
+
+    /** Returns the label of the message that is being passed to its {@link Receiver}. */
+    @Internal
+    public String arrivingLabel() {
+        return arrivingLabel;
     }
 
     /** Sets or replaces the receiver of an endpoint. */
@@ -107,7 +124,7 @@ public final class SimNetwork {
             record(EventKind.OVERFLOW, link, copy, label);
             return;
         }
-        long arrival = departure + fate.delay();
+        long arrival = departure + link.permanentNanos + fate.delay();
         if (fate.secondAfter() >= 0) {
             link.duplicated++;
             deliver(link, arrival + fate.secondAfter(), copy.clone(), label);
@@ -130,7 +147,7 @@ public final class SimNetwork {
     }
 
     /** The arrival of a message. */
-    private final class Delivery implements MovableEvent {
+    private final class Delivery implements MovableEvent, Arrival {
         private final Link link;
         private final int connection;
         private final byte[] message;
@@ -151,6 +168,49 @@ public final class SimNetwork {
 
         @Override
         public void run() {
+            if (link.cuts > 0) {
+                deliver(); // the cut drops it
+            } else {
+                interceptor.accept(this);
+            }
+        }
+
+        @Override
+        public int from() {
+            return link.from;
+        }
+
+        @Override
+        public int to() {
+            return link.to;
+        }
+
+        @Override
+        public String label() {
+            return label;
+        }
+
+        @Override
+        public void drop() {
+            link.lost++;
+            record(EventKind.LOSE, link, message, label);
+        }
+
+        @Override
+        public Runnable hold() {
+            link.heldBack++;
+            record(EventKind.HOLD, link, message, label);
+            return world.following(this::deliver);
+        }
+
+        @Override
+        public Arrival copy() {
+            link.duplicated++;
+            return new Delivery(link, connection, message.clone(), label);
+        }
+
+        @Override
+        public void deliver() {
             if (connection != link.connection) {
                 link.reset++;
                 record(EventKind.RESET, link, message, label);
@@ -181,6 +241,7 @@ public final class SimNetwork {
         } else {
             link.delivered++;
             record(EventKind.ARRIVE, link, message, label);
+            arrivingLabel = label;
             receiver.receive(link.from, message);
         }
     }
@@ -216,6 +277,19 @@ public final class SimNetwork {
                         link.to,
                         Mixer.hash(message),
                         words == null ? label : words.apply(message));
+    }
+
+    /**
+     * Gives both directions between two endpoints a permanent one-way latency, as between two regions. It is added to the latency of the links'
+     * quality, and no fault resets it. A later call for the same endpoints replaces it.
+     */
+    public void permanentLatency(int one, int other, Duration oneWay) {
+        checkArgument(
+                !oneWay.isNegative() && oneWay.toDays() == 0,
+                "permanentLatency needs a time from zero to less than a day, but got %s.",
+                oneWay);
+        link(one, other).permanentNanos = oneWay.toNanos();
+        link(other, one).permanentNanos = oneWay.toNanos();
     }
 
     /** Sets the common quality, which applies to all existing and future links that have no override. */

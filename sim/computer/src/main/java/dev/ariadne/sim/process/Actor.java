@@ -38,6 +38,9 @@ final class Actor<J, A> {
     void submit(J job) {
         incarnation.checkOnLoop("submit a job");
         queue.add(job);
+        if (incarnation.process.observer != null) {
+            incarnation.process.observer.submitsJob();
+        }
         cause = incarnation.trace().cause();
         if (!busy) {
             busy = true;
@@ -48,6 +51,10 @@ final class Actor<J, A> {
     private void wake() {
         if (queue.isEmpty()) {
             busy = false;
+            return;
+        }
+        ProgramObserver observer = incarnation.process.observer;
+        if (observer != null && observer.delaysJob(() -> incarnation.dispatch("wake", this::wake))) {
             return;
         }
         incarnation.trace().continueFrom(cause);

@@ -186,6 +186,10 @@ final class Incarnation implements ThreadedHost, Receiver {
     private void handle(String kind, Runnable event) {
         backlog.busyUntil(supervisor.world.now() + process.eventNanos);
         supervisor.world.trace().mark(supervisor.world.now(), kind, id());
+        ProgramObserver observer = process.observer;
+        if (observer != null) {
+            observer.handlerBegins(kind);
+        }
         Throwable cause = null;
         try {
             event.run();
@@ -195,6 +199,8 @@ final class Incarnation implements ThreadedHost, Receiver {
         Throwable end = haltOr(cause);
         if (end != null) {
             supervisor.world.finish(() -> supervisor.ended(this, end));
+        } else if (observer != null) {
+            observer.handlerEnds();
         }
     }
 
@@ -207,7 +213,13 @@ final class Incarnation implements ThreadedHost, Receiver {
     public void receive(int from, byte[] message) {
         Booted receiver = booted;
         verify(receiver != null, "message for a process that is not up");
-        dispatch("receive", () -> receiver.receive(from, message));
+        String label = supervisor.network.arrivingLabel();
+        dispatch("receive", () -> {
+            if (process.observer != null) {
+                process.observer.receives(from, label);
+            }
+            receiver.receive(from, message);
+        });
     }
 
     @Override
@@ -335,6 +347,9 @@ final class Incarnation implements ThreadedHost, Receiver {
         checkArgument(delayNanos >= 0, "delay %s is negative", delayNanos);
         checkOnLoop("set a timer");
         sampleCaller();
+        if (process.observer != null) {
+            process.observer.setsTimer(delayNanos);
+        }
         Timer timer = new Timer(supervisor.world.following(action));
         if (delayNanos <= DELAY_MAX_NANOS) {
             timers.add(now() + delayNanos, timer);
@@ -349,9 +364,16 @@ final class Incarnation implements ThreadedHost, Receiver {
         sampleCaller();
         if (cursor.isRunning()) {
             byte[] copy = message.clone();
-            at(cursor.now(), () -> dispatch("send", () -> supervisor.network.send(id(), to, copy, label)));
+            at(cursor.now(), () -> dispatch("send", () -> transmit(to, copy, label)));
         } else if (!dead && halting == null) {
-            supervisor.network.send(id(), to, message, label);
+            transmit(to, message, label);
+        }
+    }
+
+    private void transmit(int to, byte[] message, String label) {
+        supervisor.network.send(id(), to, message, label);
+        if (process.observer != null) {
+            process.observer.sends(to, label);
         }
     }
 

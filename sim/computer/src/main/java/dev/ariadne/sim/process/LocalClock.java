@@ -53,6 +53,12 @@ final class LocalClock {
         localOrigin += nanos;
     }
 
+    /** Sets the clock to the uptime of a computer that has just booted. */
+    void restart(long worldTime, long uptime) {
+        worldOrigin = worldTime;
+        localOrigin = uptime;
+    }
+
     private long scaled(long elapsed) {
         return elapsed / MILLION * ppm + Math.floorDiv(elapsed % MILLION * ppm, MILLION);
     }

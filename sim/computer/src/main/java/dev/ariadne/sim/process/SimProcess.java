@@ -22,6 +22,10 @@ public final class SimProcess {
     @Nullable
     Incarnation current;
 
+    /** Null unless the process is one of a test's event-driven programs. */
+    @Nullable
+    ProgramObserver observer;
+
     /** Multiplies the hand-off delay of the process's actors. */
     int handOffFactor = 1;
 
@@ -48,6 +52,7 @@ public final class SimProcess {
     private final int id;
     private final SimDisk disk;
     private int incarnations;
+    private long diskErrorsBeforeBoot;
 
     SimProcess(int id, Program program, SimDisk disk) {
         this.id = id;
@@ -119,7 +124,20 @@ public final class SimProcess {
         }
     }
 
+    /** See {@link Supervisor#declareEventDriven}. */
+    @Internal
+    public boolean isEventDriven() {
+        return observer != null;
+    }
+
+    /** Returns whether an injected fault has hit a disk call of the latest incarnation. */
+    @Internal
+    public boolean hasMetDiskError() {
+        return disk.faults().errors() > diskErrorsBeforeBoot;
+    }
+
     int nextIncarnation() {
+        diskErrorsBeforeBoot = disk.faults().errors();
         return ++incarnations;
     }
 }

@@ -100,6 +100,12 @@ public final class Supervisor {
         process(id).spared = true;
     }
 
+    /** Declares that a process is one of a test's event-driven programs. It has no wall clock, and a power loss restarts its monotonic clock. */
+    @Internal
+    public void declareEventDriven(int id, ProgramObserver observer) {
+        process(id).observer = observer;
+    }
+
     /** Prevents faults from restarting a process, including faults that are already planned. */
     @Internal
     public void retire(int id) {
@@ -134,6 +140,9 @@ public final class Supervisor {
         if (process.isPoweredOff) {
             process.isPoweredOff = false;
             long uptime = incarnation.draws("clock.uptime").nextLong(BOOT_MIN_NANOS, BOOT_MAX_NANOS);
+            if (process.isEventDriven()) {
+                process.clock.restart(world.now(), uptime);
+            }
             process.rebootedAt = OptionalLong.of(incarnation.now() - uptime);
         }
         if (process.movesAtNextStart) {

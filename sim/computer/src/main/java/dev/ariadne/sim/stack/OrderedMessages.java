@@ -115,6 +115,12 @@ public final class OrderedMessages implements Booted {
 
     @Override
     @Internal
+    public Runnable loseNextConnection(int peer, Runnable onLoss) {
+        return stack.loseNextConnection(peer, onLoss);
+    }
+
+    @Override
+    @Internal
     public boolean isConnectedTo(int peer) {
         return stack.isConnectedTo(peer);
     }

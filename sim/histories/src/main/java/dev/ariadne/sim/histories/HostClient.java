@@ -47,6 +47,7 @@ final class HostClient<C extends Booted> {
             return booted;
         });
         sim.supervisor().spare(id);
+        sim.nemesis().addClientProgram(id);
     }
 
     String name() {

@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkState;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Resources;
+import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Machines;
@@ -15,6 +16,7 @@ import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.schedule.HeldTime;
 import dev.ariadne.sim.thread.AwaitedTasks;
@@ -42,6 +44,9 @@ final class Participants {
 
     /** The time for which workloads run if the test requests no faults. */
     private static final Duration LOAD_WITHOUT_FAULTS = Duration.ofSeconds(10);
+
+    /** The default delay of systemd. */
+    private static final Duration RESTART_DELAY = Duration.ofMillis(100);
 
     /** Every process has its three standard streams open. */
     private static final int STANDARD_STREAMS = 3;
@@ -318,13 +323,32 @@ final class Participants {
 
     /** Chooses the usual faults for the parts that the test uses. The files of a database do not count, because it is not under test. */
     private Faults resolve(Faults faults) {
+        List<SimProcess> programs = sim.supervisor().processes().stream()
+                .filter(process -> sim.simulator.added.stream().noneMatch(machine -> machine.id() == process.id()))
+                .filter(process -> process.isEventDriven() || !sim.supervisor().isSpared(process.id()))
+                .toList();
+        List<SimProcess> exposed = programs.stream()
+                .filter(process -> !sim.supervisor().isSpared(process.id()))
+                .toList();
         boolean usesDisk = workloads.hasEmbedded()
+                || exposed.stream()
+                        .anyMatch(process -> Stream.of(DiskCall.values())
+                                .anyMatch(call -> process.disk().faults().calls(call) > 0))
                 || servers().stream()
                         .flatMap(server -> RunningProcess.of(server).stream())
                         .anyMatch(process -> !process.isInfrastructure()
                                 && process.openFiles().size() > STANDARD_STREAMS);
         return FaultWindow.resolve(
-                faults, servers().size() + machinesOfUnstartedClients().size() > 1, usesDisk);
+                sim.simulator.hasMachines()
+                        ? faults
+                        : FaultWindow.forDatagrams(
+                                faults, programs.size() > 1 && !sim.nemesis().hasOrderedLinks()),
+                servers().size()
+                                + machinesOfUnstartedClients().size()
+                                + exposed.size()
+                                + sim.nemesis().clientPrograms().size()
+                        > 1,
+                usesDisk);
     }
 
     /** Injects faults until the servers are ready. They end early if a server exits, because a server that cannot start would only repeat that. */
@@ -431,6 +455,9 @@ final class Participants {
 
     /** Must be called when a process has exited. */
     void exited(int id) {
+        if (requiresFaults && sim.simulator.added.stream().noneMatch(machine -> machine.id() == id)) {
+            restartAfterDiskError(sim.supervisor().process(id));
+        }
         for (Machine machine : sim.simulator.added) {
             hasServerExited |= machine.id() == id && Services.hasFailed(machine);
             String reason = machine.id() == id ? Services.exited(machine, awaitsServers, hasFaults()) : null;
@@ -447,6 +474,18 @@ final class Participants {
             if (client.machine().id() == id) {
                 sim.simulator.violated("Client did not finish", client.name() + " exited before its code returned.");
             }
+        }
+    }
+
+    /** Restarts an event-driven program that a disk fault has stopped. The failed call can end after the faults have ended. */
+    private void restartAfterDiskError(SimProcess process) {
+        int incarnation = process.incarnations();
+        if (process.hasMetDiskError()) {
+            sim.after(RESTART_DELAY, () -> {
+                if (process.incarnations() == incarnation) {
+                    sim.supervisor().start(process.id());
+                }
+            });
         }
     }
 

@@ -262,6 +262,7 @@ public final class Sim {
     /** Adds and starts an event-driven program, which is written against {@code Host}. For an ordinary program, use {@link #server}. */
     public SimProcess start(int id, Program program) {
         SimProcess process = simulator.supervisor.add(id, program, DiskTiming.SSD);
+        simulator.nemesis.watchProgram(id);
         simulator.supervisor.start(id);
         return process;
     }

@@ -15,7 +15,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Reports an uncaught exception in a process as a violation. Two cases are not violations: a process that halts, and a boot that fails with an
- * {@code IOException} while faults are active.
+ * {@code IOException} because of a fault. Such a boot can end after the faults have ended.
  */
 final class Uncaught implements SupervisorListener {
     private final Checks checks;
@@ -35,7 +35,9 @@ final class Uncaught implements SupervisorListener {
 
     @Override
     public void bootFailed(SimProcess process, Throwable cause) {
-        if (healed.getAsBoolean() || !(cause instanceof IOException)) {
+        if (cause instanceof IOException && (!healed.getAsBoolean() || process.hasMetDiskError())) {
+            onExit.accept(process.id());
+        } else {
             checks.violated(
                     FailureType.UNCAUGHT.label,
                     Innermost.behind("process " + process.id() + " failed to boot: " + cause, cause),

@@ -1,8 +1,11 @@
 package dev.ariadne.sim.nemesis;
 
 import dev.ariadne.sim.world.World;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /** The pending actions of a nemesis, which can all be cancelled at once. */
 final class Agenda {
@@ -13,6 +16,10 @@ final class Agenda {
 
     /** Incremented by {@link #drop}. Actions from an earlier round do not run. */
     private int round;
+
+    private final List<Outage> outages = new ArrayList<>();
+
+    private record Outage(IntPredicate nodes, Runnable end) {}
 
     Agenda(World world) {
         this.world = world;
@@ -36,6 +43,27 @@ final class Agenda {
         at(world.now() + nanos, event);
     }
 
+    /** Schedules the end of an outage of some nodes or of their links. {@link #endOutagesOf} can end it earlier. */
+    void endOutageAfter(long nanos, IntPredicate nodes, Runnable end) {
+        Outage outage = new Outage(nodes, end);
+        outages.add(outage);
+        after(nanos, () -> end(outage));
+    }
+
+    boolean hasOutage(int node) {
+        return outages.stream().anyMatch(outage -> outage.nodes.test(node));
+    }
+
+    void endOutagesOf(int node) {
+        outages.stream().filter(outage -> outage.nodes.test(node)).toList().forEach(this::end);
+    }
+
+    private void end(Outage outage) {
+        if (outages.remove(outage)) {
+            outage.end.run();
+        }
+    }
+
     /** Schedules the end of a fault that has changed a setting. The setting is restored only if no later fault has changed it. */
     void restoreAfter(long nanos, FaultCase it, String setting, Runnable restore) {
         lastChanges.put(setting, it);
@@ -49,5 +77,6 @@ final class Agenda {
 
     void drop() {
         round++;
+        outages.clear();
     }
 }

@@ -3,7 +3,6 @@ package dev.ariadne.sim.nemesis;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.Faults.CustomFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,18 +36,31 @@ final class CustomNemesis {
                 fault != null,
                 "The plan has the custom fault '%s', which the test does not define with Faults.plus.",
                 f.name());
+        if (fault instanceof CustomFault.OfProgram program) {
+            it.feel(true);
+            run(f, () -> program.begin().accept(f.node()), () -> program.end().accept(f.node()));
+            return true;
+        }
         Machine machine = machines.get(f.node());
         checkArgument(
                 machine != null, "The custom fault '%s' names node %s, which is not a machine.", f.name(), f.node());
-        Runnable onEffect = () -> it.feel(true);
-        Runnable ending = () -> fault.end().accept(machine, onEffect);
+        if (fault instanceof CustomFault.OfServer server) {
+            it.feel(true);
+            run(f, () -> server.begin().accept(machine), () -> server.end().accept(machine));
+        } else if (fault instanceof CustomFault.OfOneMachine own) {
+            Runnable onEffect = () -> it.feel(true);
+            run(f, () -> own.fault().begin(onEffect), () -> own.fault().end(onEffect));
+        }
+        return true;
+    }
+
+    private void run(Fault.Custom line, Runnable begin, Runnable ending) {
         endings.add(ending);
-        agenda.after(f.nanos(), () -> {
+        agenda.after(line.nanos(), () -> {
             endings.remove(ending);
             ending.run();
         });
-        fault.begin().accept(machine, onEffect);
-        return true;
+        begin.run();
     }
 
     void endAll() {

@@ -52,6 +52,17 @@ public sealed interface Fault {
         }
     }
 
+    /** Like a {@link CrashInCall}, for the node's next disk call with the given name, such as {@code rename}. It keeps waiting if the process stops first. */
+    record CrashInOperation(int node, String operation, int perMille, dev.ariadne.sim.disk.Crash kind, long downNanos)
+            implements Fault {
+        public CrashInOperation {
+            checkNode(node);
+            Plan.checkWord(operation);
+            checkArgument(perMille >= 0, "permille must not be negative, is %s", perMille);
+            checkNanos(downNanos);
+        }
+    }
+
     /**
      * Stops a node gracefully, and restarts it {@code downNanos} later. The process is killed if it is still running at that time, or if it
      * cannot stop gracefully.
@@ -168,6 +179,78 @@ public sealed interface Fault {
         public LateDelivery {
             checkNode(from);
             checkNode(to);
+            checkNanos(nanos);
+        }
+    }
+
+    /**
+     * A fault that hits single messages. It hits the first {@link #count} messages with the {@link #label} that arrive from one of the senders at
+     * one of the receivers while it lasts.
+     */
+    sealed interface OfMessages {
+        /** The label that matches all messages. */
+        String ANY_LABEL = "*";
+
+        List<Integer> from();
+
+        List<Integer> to();
+
+        /** Returns the first word of the messages' label, or {@link #ANY_LABEL}. */
+        String label();
+
+        /** Returns the number of messages, or 0 for no limit. */
+        int count();
+
+        long nanos();
+    }
+
+    record Drop(List<Integer> from, List<Integer> to, String label, int count, long nanos)
+            implements Fault, OfMessages {
+        public Drop {
+            from = List.copyOf(from);
+            to = List.copyOf(to);
+            checkMessages(from, to, label, count, nanos);
+        }
+    }
+
+    /** Holds messages back, and delivers them when the fault ends. Other messages overtake them. */
+    record Delay(List<Integer> from, List<Integer> to, String label, int count, long nanos)
+            implements Fault, OfMessages {
+        public Delay {
+            from = List.copyOf(from);
+            to = List.copyOf(to);
+            checkMessages(from, to, label, count, nanos);
+        }
+    }
+
+    /** Delivers messages, and delivers them again when the fault ends. */
+    record Duplicate(List<Integer> from, List<Integer> to, String label, int count, long nanos)
+            implements Fault, OfMessages {
+        public Duplicate {
+            from = List.copyOf(from);
+            to = List.copyOf(to);
+            checkMessages(from, to, label, count, nanos);
+        }
+    }
+
+    /** Delivers the messages that each {@link Delay} and {@link Duplicate} has held for a node so far. Those faults continue. */
+    record Release(int node) implements Fault {
+        public Release {
+            checkNode(node);
+        }
+    }
+
+    /** Ends a node's pause or the downtime after its crash, and the cuts, clogs and {@linkplain OfMessages message faults} of its links. */
+    record Recover(int node) implements Fault {
+        public Recover {
+            checkNode(node);
+        }
+    }
+
+    /** Keeps the next batch of jobs of an event-driven program from starting until the fault ends. */
+    record DelayJob(int node, long nanos) implements Fault {
+        public DelayJob {
+            checkNode(node);
             checkNanos(nanos);
         }
     }
@@ -457,6 +540,23 @@ public sealed interface Fault {
         }
     }
 
+    /**
+     * Injects another fault when an event-driven program next finishes a handler of the given shape, counted from the time of this plan line. A shape
+     * such as {@code receive:PUT>job,ACK} names the event, followed by the labels that the handler has sent, and {@code job} if it has submitted one.
+     */
+    record AtHandler(int node, String handler, Fault fault) implements Fault {
+        public AtHandler {
+            checkNode(node);
+            checkArgument(
+                    HandlerShape.isValid(handler),
+                    "handler must be a shape such as timer>PING or receive:PUT>job,ACK, but is '%s'",
+                    handler);
+            checkArgument(
+                    FaultVariants.isMovable(fault) && !(fault instanceof AtSite) && !(fault instanceof AtHandler),
+                    "at-handler cannot inject a line that waits for a site, a step, a handler or a rollout");
+        }
+    }
+
     /** One direction between two nodes. */
     record Direction(int from, int to) {
         public Direction {
@@ -474,6 +574,18 @@ public sealed interface Fault {
 
     private static void checkNode(int node) {
         checkArgument(node >= 0, "a node must not be negative, is %s", node);
+    }
+
+    private static void checkMessages(List<Integer> from, List<Integer> to, String label, int count, long nanos) {
+        checkArgument(!from.isEmpty() && !to.isEmpty(), "from and to must each name a node");
+        from.forEach(Fault::checkNode);
+        to.forEach(Fault::checkNode);
+        checkArgument(
+                label.equals(OfMessages.ANY_LABEL) || label.equals(HandlerShape.wordOf(label)),
+                "label must be * or the first word of a message's label, but is '%s'",
+                label);
+        checkArgument(count >= 0, "count must not be negative, but is %s", count);
+        checkNanos(nanos);
     }
 
     private static void checkSite(int node, String site, long nth) {

@@ -48,6 +48,7 @@ final class FaultCase {
         ask();
         return felt
                 || !(fault instanceof Fault.CrashInCall
+                        || fault instanceof Fault.CrashInOperation
                         || fault instanceof Fault.FailDisk
                         || fault instanceof Fault.ShortTransfers);
     }

@@ -10,8 +10,13 @@ import java.util.Objects;
 /** Finds the {@link FaultFamily} of a kind or of a fault. */
 final class FaultFamilies {
     /** Saved seeds and the sweep depend on this order. */
-    static final List<FaultFamily> ALL =
-            List.of(new ProcessFamily(), new NetworkFamily(), new DiskFamily(), new ClockFamily(), new SiteFamily());
+    static final List<FaultFamily> ALL = List.of(
+            new ProcessFamily(),
+            new NetworkFamily(),
+            new DiskFamily(),
+            new ClockFamily(),
+            new SiteFamily(),
+            new ProgramFamily());
 
     private static final Map<FaultKind, FaultFamily> BY_KIND = new EnumMap<>(FaultKind.class);
     private static final Map<Class<?>, FaultFamily> BY_TYPE = new LinkedHashMap<>();

@@ -112,7 +112,11 @@ final class FaultFields {
         } else if (type == LinkQuality.class) {
             return quality();
         } else if (type == List.class) {
-            return key.equals("sides") ? sides(key) : links(key);
+            return switch (key) {
+                case "sides" -> sides(key);
+                case "links" -> links(key);
+                default -> take(key, "nodes as in 1,2", FaultFields::nodes);
+            };
         }
         String text = take(key, "a word", word -> word);
         return type == Fault.class ? FaultText.read(text) : text;
@@ -175,11 +179,13 @@ final class FaultFields {
         return take(key, "sides as in 0,1|2", text -> {
             List<List<Integer>> sides = new ArrayList<>();
             for (String side : text.split("\\|", -1)) {
-                sides.add(List.of(side.split(",", -1)).stream()
-                        .map(Integer::valueOf)
-                        .toList());
+                sides.add(nodes(side));
             }
             return sides;
         });
+    }
+
+    private static List<Integer> nodes(String text) {
+        return List.of(text.split(",", -1)).stream().map(Integer::valueOf).toList();
     }
 }

@@ -3,12 +3,12 @@ package dev.ariadne.sim.nemesis;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.disk.Crash;
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.KindInfo.Need;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Generates single faults for {@link Faults}, and rejects the kinds that cannot occur on the test's machines. */
@@ -21,6 +21,10 @@ final class FaultGenerator {
     FaultGenerator(Faults faults, FaultScope scope) {
         this.faults = faults;
         this.scope = scope;
+    }
+
+    /** @throws IllegalArgumentException if a requested fault cannot occur */
+    void checkKinds() {
         checkArgument(
                 !faults.names().isEmpty() || (!faults.rollouts().isEmpty() && !faults.coversStartup()),
                 "Faults.of has no fault kinds. Name some, or call sim.run() without faults.");
@@ -31,6 +35,23 @@ final class FaultGenerator {
             String obstacle = obstacle(kind);
             checkArgument(obstacle == null, "The fault kind %s cannot occur in this test: %s", kind, obstacle);
         }
+        faults.custom()
+                .forEach((name, custom) -> checkArgument(
+                        !victimsOf(custom).isEmpty(),
+                        "The fault %s cannot occur in this test: %s",
+                        name,
+                        custom instanceof CustomFault.OfProgram
+                                ? "it needs an event-driven program. For machines, call Faults.plus."
+                                : "it needs a machine. For event-driven programs, call Faults.plusOnProcess."));
+    }
+
+    private List<Integer> victimsOf(CustomFault custom) {
+        if (custom instanceof CustomFault.OfOneMachine own) {
+            return List.of(own.fault().machine().id());
+        }
+        return scope.victims().stream()
+                .filter(id -> scope.programs().contains(id) == custom instanceof CustomFault.OfProgram)
+                .toList();
     }
 
     private @Nullable String obstacle(FaultKind kind) {
@@ -56,15 +77,22 @@ final class FaultGenerator {
 
     /** Returns the plan lines of one fault that begins at the given time, in order of time. */
     List<TimedFault> generate(String name, long at, Draws draws) {
-        long nanos = outage(draws);
-        Faults.CustomFault custom = faults.custom().get(name);
+        return generate(name, at, outage(draws), OptionalInt.empty(), draws);
+    }
+
+    /** @param preferred the victim, if the fault has a single victim and can hit that node */
+    List<TimedFault> generate(String name, long at, long nanos, OptionalInt preferred, Draws draws) {
+        CustomFault custom = faults.custom().get(name);
         if (custom != null) {
-            Machine only = custom.machine();
-            int node = only == null ? RandomFault.any(scope.victims(), draws) : only.id();
+            List<Integer> nodes = narrowed(victimsOf(custom), preferred);
+            int node = custom instanceof CustomFault.OfOneMachine ? nodes.get(0) : RandomFault.any(nodes, draws);
             return List.of(new TimedFault(at, new Fault.Custom(name, node, nanos)));
         }
         FaultKind kind = FaultKind.valueOf(name);
         List<Integer> victims = endsProcess(kind) ? crashable() : scope.victims();
+        if (kind != FaultKind.POWER_LOSS && kind != FaultKind.ROLLING_RESTART) {
+            victims = narrowed(victims, preferred);
+        }
         FaultLimits limits = FaultLimits.upTo(Long.MAX_VALUE)
                 .lasting(Duration.ofNanos(nanos))
                 .withTargets(List.copyOf(faults.roles().keySet()));
@@ -73,6 +101,10 @@ final class FaultGenerator {
         return FaultFamilies.of(kind).generateInWindow(kind, scope, random).stream()
                 .filter(timed -> !(timed.fault() instanceof Fault.Restart))
                 .toList();
+    }
+
+    private static List<Integer> narrowed(List<Integer> nodes, OptionalInt preferred) {
+        return preferred.isPresent() && nodes.contains(preferred.getAsInt()) ? List.of(preferred.getAsInt()) : nodes;
     }
 
     /** Returns a fault for a server that is starting. Crashes are preferred, because they leave a migration half done. */
@@ -96,13 +128,15 @@ final class FaultGenerator {
     }
 
     private Fault aimedAt(int node, String name, Draws draws) {
-        FaultScope one = new FaultScope(scope.servers(), scope.clients(), List.of(node), List.of(), scope.exposed());
-        return FaultCounts.principal(name, new FaultGenerator(faults, one).generate(name, 0, draws))
-                .fault();
+        // A custom fault for event-driven programs cannot hit the starting machine.
+        FaultGenerator one = faults.custom().get(name) instanceof CustomFault.OfProgram
+                ? this
+                : new FaultGenerator(faults, scope.aimedAt(node));
+        return FaultCounts.principal(name, one.generate(name, 0, draws)).fault();
     }
 
     /** Half of the outages have a uniformly random length up to the limit, so that they can outlast timeouts. The other outages are mostly short. */
-    private long outage(Draws draws) {
+    long outage(Draws draws) {
         long limit = faults.outageMaxNanos() >>> (draws.nextBoolean() ? 0 : draws.nextInt(1, 10));
         return 1 + draws.nextLong(limit);
     }

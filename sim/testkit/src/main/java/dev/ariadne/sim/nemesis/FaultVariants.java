@@ -35,12 +35,16 @@ public final class FaultVariants {
         return FaultFamilies.of(fault).isPermanent(fault);
     }
 
-    /** Returns the fault that a line injects when the call, code site or startup event that it waits for is reached. Returns any other fault unchanged. */
+    /** Returns the fault that a line injects when the call, code site, handler or startup event that it waits for is reached. Returns any other fault unchanged. */
     public static Fault immediate(Fault fault) {
         if (fault instanceof Fault.CrashInCall crash) {
             return new Fault.Crash(crash.node(), crash.kind(), crash.downNanos());
+        } else if (fault instanceof Fault.CrashInOperation crash) {
+            return new Fault.Crash(crash.node(), crash.kind(), crash.downNanos());
         } else if (fault instanceof Fault.AtSite site) {
             return immediate(site.fault());
+        } else if (fault instanceof Fault.AtHandler handler) {
+            return immediate(handler.fault());
         }
         return fault instanceof Fault.AtStep step ? immediate(step.fault()) : fault;
     }

@@ -20,7 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The time that the clients will need is not known in advance, and can be milliseconds or minutes. So there are two triggers. A timer
  * spreads faults over the whole window. A request counter starts a fault shortly after a client's request, while that request is in
  * flight. The number of requests between two such faults doubles each time, so that short and long workloads both get a few of them.
+ *
+ * <p>If the faults can hit event-driven programs, the {@link Adversary} replaces the timer.
  *
  * <p>The plan records each fault with its absolute time. A replay hands the faults to the nemesis at the same moments as the original run.
  */
@@ -102,14 +103,19 @@ public final class FaultWindow {
         this.faults = faults;
         this.onBegin = onBegin;
         this.machines = List.copyOf(machines);
-        scope = scope(supervisor, faults, clients);
+        supervisor.exposed().stream()
+                .filter(id -> machines.stream().noneMatch(machine -> machine.id() == id))
+                .forEach(nemesis::watchProgram);
+        scope = scope(supervisor, faults, clients, nemesis.clientPrograms());
         generator = new FaultGenerator(faults, scope);
+        generator.checkKinds();
         atSteps = Objects.requireNonNull(nemesis.atSteps());
         atSteps.openWindow(scope, onBegin);
         nemesis.diskCalls().open(world.now(), generator.crashable());
         draws = world.draws("faults.window", world.now());
         endNanos = world.now() + faults.windowNanos();
         faults.names().forEach(nemesis.counts()::request);
+        faults.implied().forEach(kind -> nemesis.counts().markImplied(kind.name()));
         faults.custom().forEach((name, custom) -> nemesis.custom().define(name, custom, machines));
         if (!faults.roles().isEmpty()) {
             nemesis.resolveWith(this::holderOf);
@@ -150,6 +156,11 @@ public final class FaultWindow {
     /** Chooses the kinds of {@link Faults#usual}. */
     public static Faults resolve(Faults faults, boolean usesNetwork, boolean usesDisk) {
         return faults.resolved(usesNetwork, usesDisk);
+    }
+
+    /** Adapts the usual kinds to a test that has only event-driven programs. Call it before {@link #resolve}. */
+    public static Faults forDatagrams(Faults faults, boolean degradesLinks) {
+        return faults.forDatagrams(degradesLinks);
     }
 
     /** Returns the kinds that {@link #resolve} has omitted, because the test did not seem to use files. */
@@ -197,7 +208,8 @@ public final class FaultWindow {
         generatesFrom = time;
     }
 
-    private static FaultScope scope(Supervisor supervisor, Faults faults, List<Machine> clientMachines) {
+    private static FaultScope scope(
+            Supervisor supervisor, Faults faults, List<Machine> clientMachines, List<Integer> clientPrograms) {
         List<Integer> servers = supervisor.exposed().stream()
                 .filter(id -> supervisor.process(id).state() != SimProcess.State.DOWN)
                 .toList();
@@ -212,13 +224,24 @@ public final class FaultWindow {
         // The pause of a client matters if another client can take over its lease. It only delays a client that is
         // alone.
         List<Integer> pausable = victims.isEmpty() && clients.size() > 1 ? clients : List.of();
-        return new FaultScope(servers, clients, victims.isEmpty() ? servers : victims, pausable, supervisor.exposed());
+        List<Integer> programs = servers.stream()
+                .filter(id -> victims.isEmpty() && supervisor.process(id).isEventDriven())
+                .toList();
+        return new FaultScope(
+                servers,
+                Stream.concat(clients.stream(), clientPrograms.stream()).toList(),
+                victims.isEmpty() ? servers : victims,
+                pausable,
+                supervisor.exposed(),
+                programs);
     }
 
     private OptionalInt holderOf(String role) {
-        Supplier<@Nullable Machine> holder = faults.roles().get(role);
-        Machine machine = holder == null ? null : holder.get();
-        return machine == null ? OptionalInt.empty() : OptionalInt.of(machine.id());
+        int holder = faults.roles().getOrDefault(role, () -> -1).getAsInt();
+        return supervisor.processes().stream()
+                .mapToInt(SimProcess::id)
+                .filter(id -> id == holder)
+                .findFirst();
     }
 
     /** Returns the time after which no fault begins. */
@@ -230,14 +253,18 @@ public final class FaultWindow {
     public FaultSpace space(boolean isStartup) {
         SortedMap<String, Integer> customMachines = new TreeMap<>();
         faults.custom().forEach((name, custom) -> {
-            Machine only = custom.machine();
-            if (only != null) {
-                customMachines.put(name, only.id());
+            if (custom instanceof CustomFault.OfOneMachine own) {
+                customMachines.put(name, own.fault().machine().id());
             }
         });
         return new FaultSpace(
-                faults.names(),
-                List.copyOf(faults.custom().keySet()),
+                // The sweep sees only the steps of machines.
+                faults.names().stream()
+                        .filter(name -> !(faults.custom().get(name) instanceof CustomFault.OfProgram))
+                        .toList(),
+                faults.custom().keySet().stream()
+                        .filter(name -> !(faults.custom().get(name) instanceof CustomFault.OfProgram))
+                        .toList(),
                 customMachines,
                 scope.servers(),
                 scope.clients(),
@@ -349,7 +376,7 @@ public final class FaultWindow {
         List<String> kinds = new ArrayList<>(faults.names());
         kinds.removeAll(omittedKinds);
         rotation.addAll(PartitionShapes.shuffled(kinds.isEmpty() ? faults.names() : kinds, draws));
-        if (faults.isSwarm()) {
+        if (faults.isSwarm() || (!scope.programs().isEmpty() && draws.nextInt(3) > 0)) {
             rotation.subList(1 + draws.nextInt(rotation.size()), rotation.size())
                     .clear();
         }
@@ -368,13 +395,20 @@ public final class FaultWindow {
                     scope.pausableClients(), faults.outageMaxNanos(), world.draws("faults.client-pauses", world.now()));
         }
         Duration interval = faults.interval();
-        if (interval != null) {
-            startTimer(interval.toNanos());
-            return;
+        if (!scope.programs().isEmpty()) {
+            AdversaryMoves moves = new AdversaryMoves(faults, scope, generator, nemesis, supervisor, rotation, draws);
+            FaultPace pace = new FaultPace(world, faults, scope, nemesis.ofPrograms().activity, endNanos, draws);
+            new Adversary(world, nemesis, scope, moves, pace, this::mayGenerate, this::inject).start();
+        } else {
+            startTimer(
+                    interval != null
+                            ? interval.toNanos()
+                            : draws.nextLong(faults.windowNanos() / 16, faults.windowNanos() / 4));
         }
-        startTimer(draws.nextLong(faults.windowNanos() / 16, faults.windowNanos() / 4));
-        requestInterval = 1L << draws.nextInt(FIRST_REQUEST_OCTAVES);
-        requestsUntilFault = 1 + draws.nextLong(requestInterval);
+        if (interval == null) {
+            requestInterval = 1L << draws.nextInt(FIRST_REQUEST_OCTAVES);
+            requestsUntilFault = 1 + draws.nextLong(requestInterval);
+        }
     }
 
     /** Injects the faults of a plan that have not begun yet, instead of generating any. */
@@ -418,8 +452,12 @@ public final class FaultWindow {
         });
     }
 
+    private boolean mayGenerate() {
+        return isOpen && world.now() <= endNanos && isActive.getAsBoolean();
+    }
+
     private void generate(long at) {
-        if (isOpen && world.now() <= endNanos && isActive.getAsBoolean()) {
+        if (mayGenerate()) {
             String kind = rotation.get(generated++ % rotation.size());
             List<TimedFault> lines = generator.generate(kind, at, draws);
             TimedFault counted = FaultCounts.principal(kind, lines);
@@ -435,6 +473,9 @@ public final class FaultWindow {
     public void inject(@Nullable String kind, TimedFault timed) {
         if (FaultVariants.waitsForStep(timed.fault())) {
             nemesis.schedule(kind, timed);
+            return;
+        } else if (timed.fault() instanceof Fault.AtHandler aimed) {
+            nemesis.scheduleAtHandler(kind, timed, aimed, () -> onBegin.accept(timed));
             return;
         }
         world.schedule(timed.at(), () -> {

@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ public final class Faults {
 
     private List<FaultKind> kinds = List.of();
     private Map<String, CustomFault> custom = new LinkedHashMap<>();
-    private Map<String, Supplier<@Nullable Machine>> roles = new LinkedHashMap<>();
+    private Map<String, IntSupplier> roles = new LinkedHashMap<>();
     private List<Machine> victims = List.of();
     private @Nullable Duration window;
     private @Nullable Duration outageMax;
@@ -45,20 +46,13 @@ public final class Faults {
     private boolean isUsual;
 
     private List<FaultKind> excluded = List.of();
+    private List<FaultKind> implied = List.of();
     private boolean isSwarm;
     private boolean coversStartup;
     private List<Rollout> rollouts = new ArrayList<>();
 
     /** A rolling upgrade that the test has requested. */
     record Rollout(List<Machine> servers, Function<Machine, JavaProgram> next, boolean rollsBack) {}
-
-    /**
-     * A fault that is not built in. Its two actions receive the machine, and a callback that reports the fault's effect.
-     *
-     * @param machine the only machine that the fault can hit, or null for any victim
-     */
-    record CustomFault(
-            @Nullable Machine machine, BiConsumer<Machine, Runnable> begin, BiConsumer<Machine, Runnable> end) {}
 
     private Faults() {}
 
@@ -76,7 +70,8 @@ public final class Faults {
      * Returns the faults that a system meets in ordinary operation. Servers get {@code CRASH}. If the test has several machines, it also gets
      * {@code STOP}, {@code PAUSE}, {@code PARTITION}, {@code RESET}, {@code LATE_DELIVERY} and {@code BLACK_HOLE}. If it has an embedded workload, or a
      * Java server that keeps a file open, it also gets {@code POWER_LOSS}, {@code CRASH_IN_CALL}, {@code WRITE_FAILURE}, {@code SYNC_FAILURE} and
-     * {@code DISK_FULL}. Later releases may add kinds.
+     * {@code DISK_FULL}. An event-driven program counts as a machine, and has files if its boot uses the disk. A test that has only such programs gets
+     * {@code NETWORK} instead of {@code BLACK_HOLE}. Later releases may add kinds.
      */
     public static Faults usual() {
         Faults faults = new Faults();
@@ -118,6 +113,27 @@ public final class Faults {
                 .filter(kind -> !excluded.contains(kind))
                 .toArray(FaultKind[]::new);
         return and(usual).with(copy -> copy.isUsual = false);
+    }
+
+    /** Adapts the usual kinds to programs that send datagrams. They have no connection to lose, and no TCP hides the network's faults from them. */
+    Faults forDatagrams(boolean degradesLinks) {
+        if (!isUsual) {
+            return this;
+        }
+        List<FaultKind> added =
+                degradesLinks && !excluded.contains(FaultKind.NETWORK) && !kinds.contains(FaultKind.NETWORK)
+                        ? List.of(FaultKind.NETWORK)
+                        : List.of();
+        return and(added.toArray(FaultKind[]::new)).with(copy -> {
+            copy.implied = added;
+            copy.excluded = Stream.concat(excluded.stream(), Stream.of(FaultKind.BLACK_HOLE))
+                    .toList();
+        });
+    }
+
+    /** Returns the kinds that are usual only for this test. */
+    List<FaultKind> implied() {
+        return implied;
     }
 
     /** Limits the time in which faults begin, counted from the start of the clients. The default is 30 seconds. */
@@ -197,6 +213,18 @@ public final class Faults {
      * @param holder returns the machine that has the role when the fault begins, or null if no machine has the role
      */
     public Faults targeting(String role, Supplier<@Nullable Machine> holder) {
+        return targeting(role, () -> {
+            Machine machine = holder.get();
+            return machine == null ? -1 : machine.id();
+        });
+    }
+
+    /**
+     * Names a {@linkplain #targeting(String, Supplier) role} of an event-driven program.
+     *
+     * @param holder returns the ID of the process that has the role, or a number that is not an ID, such as −1
+     */
+    public Faults targeting(String role, IntSupplier holder) {
         Plan.checkWord(role);
         return with(copy -> copy.roles.put(role, holder));
     }
@@ -213,21 +241,22 @@ public final class Faults {
 
     /** Adds a fault of your own that lasts a random time. {@code end} runs when that time is over, or when all faults end. */
     public Faults plus(String name, Consumer<Machine> begin, Consumer<Machine> end) {
-        BiConsumer<Machine, Runnable> beginWithEffect = (machine, onEffect) -> {
-            onEffect.run();
-            begin.accept(machine);
-        };
-        return plus(name, new CustomFault(null, beginWithEffect, (machine, onEffect) -> end.accept(machine)));
+        return plus(name, new CustomFault.OfServer(begin, end));
+    }
+
+    /** Adds {@linkplain #plus(String, Consumer) a fault of your own} for event-driven programs. The action receives the ID of a random process. */
+    public Faults plusOnProcess(String name, IntConsumer action) {
+        return plusOnProcess(name, action, id -> {});
+    }
+
+    /** Adds a fault for event-driven programs that lasts a random time. {@code end} runs when that time is over, or when all faults end. */
+    public Faults plusOnProcess(String name, IntConsumer begin, IntConsumer end) {
+        return plus(name, new CustomFault.OfProgram(begin, end));
     }
 
     /** Adds a fault that a machine defines. It always hits that machine, even if {@link #on} names others. */
     public Faults plus(MachineFault fault) {
-        return plus(
-                fault.name(),
-                new CustomFault(
-                        fault.machine(),
-                        (machine, onEffect) -> fault.begin(onEffect),
-                        (machine, onEffect) -> fault.end(onEffect)));
+        return plus(fault.name(), new CustomFault.OfOneMachine(fault));
     }
 
     private Faults plus(String name, CustomFault fault) {
@@ -247,6 +276,7 @@ public final class Faults {
         copy.interval = interval;
         copy.isUsual = isUsual;
         copy.excluded = excluded;
+        copy.implied = implied;
         copy.isSwarm = isSwarm;
         copy.coversStartup = coversStartup;
         copy.rollouts = new ArrayList<>(rollouts);
@@ -277,7 +307,7 @@ public final class Faults {
         return custom;
     }
 
-    Map<String, Supplier<@Nullable Machine>> roles() {
+    Map<String, IntSupplier> roles() {
         return roles;
     }
 
@@ -300,6 +330,11 @@ public final class Faults {
 
     boolean hasExplicitOutages() {
         return outageMax != null;
+    }
+
+    /** Returns whether overlapping faults must not add up to more than {@link #lasting}. A rate that makes them overlap lifts that limit. */
+    boolean limitsOverlaps() {
+        return outageMax != null && (interval == null || interval.compareTo(outageMax) >= 0);
     }
 
     FaultSpace.Timing timing() {

@@ -31,12 +31,15 @@ public final class Nemesis {
     private final NetworkNemesis ofNetwork;
     private final DiskNemesis ofDisks;
     private final ProcessNemesis ofProcesses;
+    private final ProgramNemesis ofPrograms;
+    private final MessageNemesis ofMessages;
     private final CustomNemesis custom;
     private final DiskCallLog diskCalls;
     private final FaultHistory history = new FaultHistory();
     private final FaultCounts counts = new FaultCounts();
     private final RequestedDeployments deployments = new RequestedDeployments();
 
+    private final List<Integer> clientPrograms = new ArrayList<>();
     private final List<FaultCase> cases = new ArrayList<>();
 
     /** The fault that each plan line has started most recently. */
@@ -56,6 +59,8 @@ public final class Nemesis {
         ofNetwork = new NetworkNemesis(agenda, network, supervisor, () -> this.usual);
         ofDisks = new DiskNemesis(world, supervisor);
         ofProcesses = new ProcessNemesis(agenda, world, supervisor);
+        ofPrograms = new ProgramNemesis(world, supervisor, agenda);
+        ofMessages = new MessageNemesis(world, agenda, network, ofPrograms.activity.nodes::contains);
         diskCalls = new DiskCallLog(supervisor);
         custom = new CustomNemesis(agenda);
         network.quality(usual);
@@ -65,6 +70,23 @@ public final class Nemesis {
     public void usual(LinkQuality quality) {
         usual = quality;
         network.quality(quality);
+    }
+
+    /** Declares that a process is one of the test's event-driven programs, whose handlers and jobs can get faults. */
+    @Internal
+    public void watchProgram(int node) {
+        ofPrograms.watch(node);
+    }
+
+    /** Lets the network faults hit the links of a spared program, as they hit the links of a client machine. */
+    @Internal
+    public void addClientProgram(int node) {
+        clientPrograms.add(node);
+    }
+
+    @Internal
+    public List<Integer> clientPrograms() {
+        return List.copyOf(clientPrograms);
     }
 
     /** Makes disk corruption subject to an atlas. Without one, all corruption is permitted. */
@@ -111,11 +133,21 @@ public final class Nemesis {
     /** @param kind the name under which {@link #countsByKind} counts the fault, or null */
     void schedule(@Nullable String kind, TimedFault timed) {
         StepNemesis steps = atSteps;
-        if (steps == null || !FaultVariants.waitsForStep(timed.fault())) {
+        if (timed.fault() instanceof Fault.AtHandler aimed) {
+            scheduleAtHandler(kind, timed, aimed, () -> {});
+        } else if (steps == null || !FaultVariants.waitsForStep(timed.fault())) {
             schedule(kind, timed, timed);
-            return;
+        } else {
+            steps.schedule(timed, aimed -> beginAtStep(kind, timed, aimed));
         }
-        steps.schedule(timed, aimed -> beginAtStep(kind, timed, aimed));
+    }
+
+    /** @param onBegin runs if the program reaches the handler before the faults end */
+    void scheduleAtHandler(@Nullable String kind, TimedFault line, Fault.AtHandler aimed, Runnable onBegin) {
+        ofPrograms.await(line.at(), aimed, () -> {
+            onBegin.run();
+            schedule(kind, new TimedFault(world.now(), aimed.fault()), line);
+        });
     }
 
     /** @param aimed the line for the machine that is passing the step */
@@ -148,7 +180,9 @@ public final class Nemesis {
         if (kind != null) {
             counts.add(kind, it);
         }
-        boolean declared = ofDisks.declare(timed.at(), it) || ofProcesses.declare(timed.at(), it);
+        boolean declared = ofDisks.declare(timed.at(), it)
+                || ofProcesses.declare(timed.at(), it)
+                || ofPrograms.declare(timed.at(), it);
         agenda.at(timed.at(), () -> begin(it, timed.fault(), line, declared));
     }
 
@@ -166,7 +200,12 @@ public final class Nemesis {
         }
         started.put(line, it);
         history.add(new FaultHistory.Begun(world.now(), it.fault, line));
-        if (!declared && !ofNetwork.begin(it) && !ofDisks.begin(it) && !ofProcesses.begin(it) && !custom.begin(it)) {
+        if (!declared
+                && !ofMessages.begin(it)
+                && !ofNetwork.begin(it)
+                && !ofDisks.begin(it)
+                && !ofProcesses.begin(it)
+                && !custom.begin(it)) {
             throw new IllegalArgumentException("The nemesis cannot inject '" + FaultText.write(fault) + "'.");
         }
     }
@@ -228,6 +267,8 @@ public final class Nemesis {
         }
         history.healed(world.now());
         ofNetwork.deliverLateMessages(outside);
+        ofMessages.endAll();
+        ofPrograms.endAll();
         diskCalls.close();
         custom.endAll();
         cases.forEach(FaultCase::close);
@@ -266,6 +307,12 @@ public final class Nemesis {
         return counts.byKind();
     }
 
+    /** Returns whether {@link Faults#usual} has added a kind only because the test consists of event-driven programs. */
+    @Internal
+    public boolean isImplied(String kind) {
+        return counts.isImplied(kind);
+    }
+
     /** Returns the disk calls that were made while faults were allowed. */
     @Internal
     public DiskCallLog diskCalls() {
@@ -283,6 +330,25 @@ public final class Nemesis {
 
     RequestedDeployments deployments() {
         return deployments;
+    }
+
+    ProgramNemesis ofPrograms() {
+        return ofPrograms;
+    }
+
+    /** Returns whether a {@link Fault.Recover} would have an effect. */
+    boolean hasOutage(int node) {
+        return agenda.hasOutage(node);
+    }
+
+    MessageNemesis ofMessages() {
+        return ofMessages;
+    }
+
+    /** Returns whether the links keep their messages in order while no network fault is active. */
+    @Internal
+    public boolean hasOrderedLinks() {
+        return usual.inOrder();
     }
 
     CustomNemesis custom() {

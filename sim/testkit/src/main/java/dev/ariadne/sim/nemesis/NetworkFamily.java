@@ -343,7 +343,7 @@ final class NetworkFamily implements FaultFamily {
         return "The network fault";
     }
 
-    private static String side(List<Integer> nodes, LongFunction<String> names) {
+    static String side(List<Integer> nodes, LongFunction<String> names) {
         String all = nodes.stream().map(names::apply).collect(Collectors.joining(", "));
         return nodes.size() == 1 ? all : "{" + all + "}";
     }

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -83,10 +84,14 @@ final class NetworkNemesis {
     private void cut(FaultCase it, List<Direction> links, long nanos) {
         links.forEach(link -> network.cut(link.from(), link.to()));
         it.watch(grows(links, NetworkCounters::cutOff));
-        agenda.after(nanos, () -> {
+        agenda.endOutageAfter(nanos, endsOf(links), () -> {
             it.close();
             links.forEach(link -> network.mend(link.from(), link.to()));
         });
+    }
+
+    private static IntPredicate endsOf(List<Direction> links) {
+        return node -> links.stream().anyMatch(link -> link.from() == node || link.to() == node);
     }
 
     private void hang(FaultCase it, Fault.Hang f, int node) {
@@ -105,7 +110,7 @@ final class NetworkNemesis {
     private void clog(FaultCase it, Fault.Clog f) {
         f.links().forEach(link -> network.clog(link.from(), link.to()));
         it.watch(grows(f.links(), NetworkCounters::held));
-        agenda.after(f.nanos(), () -> {
+        agenda.endOutageAfter(f.nanos(), endsOf(f.links()), () -> {
             it.close();
             f.links().forEach(link -> network.unclog(link.from(), link.to()));
         });

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /** Injects process and clock faults. */
 final class ProcessNemesis {
@@ -37,14 +38,28 @@ final class ProcessNemesis {
 
     /** If the fault is a crash inside a disk call, arms it from the given time on and returns true. Otherwise returns false. */
     boolean declare(long at, FaultCase it) {
-        if (!(it.fault instanceof Fault.CrashInCall f)) {
+        if (it.fault instanceof Fault.CrashInCall f) {
+            process(f.node())
+                    .disk()
+                    .faults()
+                    .aim(f.call(), at, f.count(), f.perMille(), crasher(it, f.node(), f.kind(), f.downNanos()));
+        } else if (it.fault instanceof Fault.CrashInOperation f) {
+            process(f.node())
+                    .disk()
+                    .faults()
+                    .aimAt(f.operation(), at, f.perMille(), crasher(it, f.node(), f.kind(), f.downNanos()));
+        } else {
             return false;
         }
-        process(f.node()).disk().faults().aim(f.call(), at, f.count(), f.perMille(), instant -> {
-            int incarnation = process(f.node()).incarnations();
-            agenda.at(instant, () -> crashIfStill(it, incarnation, f.node(), f.kind(), f.downNanos()));
-        });
         return true;
+    }
+
+    /** Returns an action that receives the time at which the current incarnation must crash. */
+    private LongConsumer crasher(FaultCase it, int node, Crash kind, long downNanos) {
+        return instant -> {
+            int incarnation = process(node).incarnations();
+            agenda.at(instant, () -> crashIfStill(it, incarnation, node, kind, downNanos));
+        };
     }
 
     /** If the fault is a process or clock fault, begins it and returns true. Otherwise returns false. */
@@ -63,6 +78,9 @@ final class ProcessNemesis {
         } else if (fault instanceof Fault.Restart f) {
             it.feel(isDown(f.node()));
             restart(f.node());
+        } else if (fault instanceof Fault.Recover f) {
+            it.feel(agenda.hasOutage(f.node()));
+            agenda.endOutagesOf(f.node());
         } else if (fault instanceof Fault.PowerLoss f) {
             supervisor.exposed().forEach(node -> crash(it, node, Crash.POWER_FAILURE, f.downNanos()));
         } else if (fault instanceof Fault.RollingRestart f) {
@@ -93,7 +111,7 @@ final class ProcessNemesis {
             watchClock(it, f.node(), f.nanos() > 0);
             supervisor.skip(f.node(), f.nanos());
         } else if (fault instanceof Fault.SetClock f) {
-            watchClock(it, f.node(), f.nanos() != 0);
+            watchClock(it, f.node(), f.nanos() != 0 && !process(f.node()).isEventDriven()); // a Host has no wall clock
             supervisor.setWallClock(f.node(), f.nanos());
         } else if (fault instanceof Fault.AdvanceDate f) {
             if (f.epochNanos() > supervisor.date() && world.variations().use(Variation.DATES)) {
@@ -153,7 +171,7 @@ final class ProcessNemesis {
     private void crash(FaultCase it, int node, Crash kind, long downNanos) {
         it.feel(!isDown(node));
         supervisor.crash(node, kind);
-        agenda.after(downNanos, () -> restart(node));
+        agenda.endOutageAfter(downNanos, id -> id == node, () -> restart(node));
     }
 
     private void stop(FaultCase it, int node, long downNanos) {
@@ -189,7 +207,7 @@ final class ProcessNemesis {
         long before = process.eventsHeld();
         it.watch(() -> process.eventsHeld() > before);
         supervisor.pause(f.node());
-        agenda.after(f.nanos(), () -> {
+        agenda.endOutageAfter(f.nanos(), id -> id == f.node(), () -> {
             it.close();
             supervisor.resume(f.node());
         });

@@ -38,6 +38,8 @@ class FaultMixTest {
                 .containsExactlyElementsOf(Arrays.stream(Fault.class.getPermittedSubclasses())
                         // Only Faults generates rollouts and faults at startup steps.
                         .filter(type -> type != Fault.Deploy.class && type != Fault.AtStep.class)
+                        // Only the adversary hits single messages, jobs and handlers.
+                        .filter(type -> new ProgramFamily().forms().stream().noneMatch(form -> form.type() == type))
                         // Only a varied run advances the date.
                         .filter(type -> type != Fault.AdvanceDate.class)
                         // Only the sweep stalls a connection.

@@ -95,6 +95,7 @@ public final class Coverage {
                 .windows()
                 .forEach(window -> namedKinds.addAll(window.space().kinds()));
         programs.addAll(Simulator.of(sim).inventory().programs());
+        namedKinds.removeIf(sim.nemesis()::isImplied);
         requiresFaults |= Simulator.of(sim).requiresFaults();
         if (Simulator.of(sim).hasMachines()) {
             fileSystems.add(Simulator.of(sim).diskModel().label());

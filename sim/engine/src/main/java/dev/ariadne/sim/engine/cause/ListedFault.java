@@ -47,7 +47,7 @@ public record ListedFault(
     }
 
     public static ListedFault of(TimedFault fault, Chronicle run) {
-        long time = FaultVariants.waitsForStep(fault.fault())
+        long time = FaultVariants.waitsForStep(fault.fault()) || fault.fault() instanceof Fault.AtHandler
                 ? InjectedFault.of(fault, run).time()
                 : fault.at();
         return new ListedFault(time, FaultDescription.of(fault, run), fault);

@@ -17,6 +17,8 @@ import dev.ariadne.sim.nemesis.Shrinker;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.nemesis.Trials;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.world.Draws;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,11 @@ public final class PlanShrinker implements Plans.Reduction {
 
     /** How many of the last faults are each tried as the only fault, and at how many different start times each is tried. */
     private static final int ALONE_MAX = 4;
+
+    /** A plan with more faults than this gets up to {@link #RANGES_MAX} further trials. More trials make long plans rarer, and reports slower. */
+    private static final int FEW_FAULTS = 4;
+
+    private static final int RANGES_MAX = 200;
 
     private final Variants variants;
     private final Runner runner;
@@ -66,6 +73,7 @@ public final class PlanShrinker implements Plans.Reduction {
         if (runner.plans().allowExperiments()) {
             if (!Simulator.of(failed.sim()).hasMachines()) {
                 tryAlone(left);
+                tryRanges();
             }
             if (failed.equals(smallest) && early.faults().size() > 1) {
                 fails(whole.withFaults(early.faults())); // omits the faults after the failure
@@ -138,6 +146,38 @@ public final class PlanShrinker implements Plans.Reduction {
                 if (fails(plan.withFaults(List.of(moved)))) {
                     return;
                 }
+            }
+        }
+    }
+
+    /**
+     * Tries short ranges of a plan that is still long. Each fault of an event-driven program shifts all later messages, so a plan can need faults
+     * that are unrelated to its bug. Each range is a new chance for the relevant faults to hit. A range can also get one earlier fault, or move to an earlier time.
+     */
+    private void tryRanges() {
+        Draws draws = Draws.of(failed.seed(), "shrink.ranges");
+        boolean hasWindow = !failed.sim().nemesis().history().windows().isEmpty();
+        for (int left = RANGES_MAX;
+                hasWindow && left > 0 && smallest.faultsBeforeFailure().size() > FEW_FAULTS;
+                left--) {
+            List<TimedFault> faults = smallest.faultsBeforeFailure();
+            int size = 1 + draws.nextInt(1 + draws.nextInt(faults.size() - 2));
+            int from = draws.nextInt(3) > 0 ? faults.size() - size : draws.nextInt(faults.size() - size + 1);
+            List<TimedFault> range = new ArrayList<>(faults.subList(from, from + size));
+            if (from > 0 && draws.nextBoolean()) {
+                range.add(0, faults.get(draws.nextInt(from)));
+            }
+            if (left < RANGES_MAX * 3 / 4) { // a plan that keeps its times has a shorter replay line
+                long shift = draws.nextLong(
+                        1 + Math.max(0, range.get(0).at() - faults.get(0).at()));
+                range.replaceAll(line -> new TimedFault(line.at() - shift, line.fault()));
+            }
+            if (fails(smallest.plan().withFaults(range))) {
+                runner.plans()
+                        .shrink(
+                                smallest.plan(),
+                                smallest.plan().upTo(smallest.violation().at()),
+                                this);
             }
         }
     }
