@@ -203,6 +203,12 @@ class HistoryWorkloadTest {
     }
 
     @Test
+    void an_operation_can_start_at_the_boot_of_its_client() throws Exception {
+        assertThat(replay(register(Bug.NONE), "op 0 node5 write 7").violation()).isNull();
+        assertThat(operations()).allMatch(Operation::ok);
+    }
+
+    @Test
     void a_declared_exception_means_that_the_operation_had_no_effect() throws Exception {
         Simulation simulation = sim -> {
             startServer(sim, Bug.NONE);

@@ -26,8 +26,11 @@ final class HostClient<C extends Booted> {
     private @Nullable C program;
     private @Nullable Script script;
 
-    /** Is run at the next boot, if the test has crashed the client during a step. */
-    private Runnable afterCrash = () -> {};
+    /** The operation that starts as soon as the client is up. */
+    private @Nullable Call due;
+
+    /** The recorder's ID of the operation in flight. */
+    private @Nullable Integer inFlight;
 
     HostClient(
             Sim sim,
@@ -43,7 +46,10 @@ final class HostClient<C extends Booted> {
         process = sim.start(id, host -> {
             C booted = boot.boot(host);
             program = booted;
-            host.after(0, () -> afterCrash.run());
+            if (inFlight != null) {
+                complete(null, new IOException("the client has crashed"));
+            }
+            host.after(0, this::invokeDue);
             return booted;
         });
         sim.supervisor().spare(id);
@@ -56,53 +62,61 @@ final class HostClient<C extends Booted> {
 
     void start(Script steps) {
         script = steps;
-        advance(steps);
+        advance();
     }
 
-    private void advance(Script steps) {
-        afterCrash = () -> {};
-        Script.Step step = steps.next();
+    private void advance() {
+        Script.Step step = script().next();
         if (step != null) {
-            sim.world().schedule(Math.max(step.at(), sim.world().now()), () -> take(steps, step.call()));
+            sim.world().schedule(Math.max(step.at(), sim.world().now()), () -> take(step));
         }
     }
 
-    private void take(Script steps, @Nullable Call call) {
-        if (call == null) {
-            advance(steps);
+    private void take(Script.Step step) {
+        due = step.call();
+        if (due == null) {
+            advance();
         } else {
-            afterCrash = () -> invoke(steps, call);
-            sim.supervisor().execute(process.id(), () -> afterCrash.run());
+            sim.supervisor().execute(process.id(), this::invokeDue);
         }
     }
 
-    private void invoke(Script steps, Call call) {
-        int id = history.invoke(
+    private void invokeDue() {
+        Call call = due;
+        if (call == null) {
+            return;
+        }
+        due = null;
+        inFlight = history.invoke(
                 process.id(),
                 call.key(),
                 call.function(),
                 call.input(),
                 sim.world().now());
-        afterCrash = () -> complete(steps, id, null, new IOException("the client has crashed"));
         perform.apply(Objects.requireNonNull(program), call).whenComplete((output, failure) -> {
             try {
-                complete(steps, id, output, failure instanceof CompletionException ? failure.getCause() : failure);
+                complete(output, failure instanceof CompletionException ? failure.getCause() : failure);
             } catch (RuntimeException | Error e) {
                 fail(e);
             }
         });
     }
 
-    private void complete(Script steps, int id, @Nullable Object output, @Nullable Throwable failure) {
+    private void complete(@Nullable Object output, @Nullable Throwable failure) {
         if (failure instanceof Error || (failure != null && ErrorTypes.include(failure))) {
             fail(failure);
             return;
         }
         Outcome outcome =
                 failure == null ? Outcome.OK : isDefiniteFailure.test(failure) ? Outcome.FAIL : Outcome.UNKNOWN;
-        history.complete(id, outcome, Values.normalize(output), sim.world().now());
-        steps.completed(failure);
-        advance(steps);
+        history.complete(
+                Objects.requireNonNull(inFlight),
+                outcome,
+                Values.normalize(output),
+                sim.world().now());
+        inFlight = null;
+        script().completed(failure);
+        advance();
     }
 
     /** Reports an error that a future would otherwise swallow. */
@@ -116,6 +130,10 @@ final class HostClient<C extends Booted> {
     }
 
     String describe() {
-        return Objects.requireNonNull(script).describe();
+        return script().describe();
+    }
+
+    private Script script() {
+        return Objects.requireNonNull(script);
     }
 }
