@@ -21,7 +21,7 @@ class ChainTest {
         return client.swap((String) call.key(), (String) call.input());
     }
 
-    @SimTest(seeds = 50)
+    @SimTest(seeds = 100)
     void chain_is_linearizable(Sim sim) {
         sim.network().describeWith(bytes -> Msg.of(bytes).toString());
         List.of(1, 2, 3, 4).forEach(id -> sim.start(id, Server::boot));

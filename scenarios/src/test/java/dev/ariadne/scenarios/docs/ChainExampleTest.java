@@ -1,0 +1,31 @@
+package dev.ariadne.scenarios.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChainExampleTest {
+    @Test
+    void its_test_has_at_most_40_lines() throws IOException {
+        assertThat(Files.readAllLines(Path.of("examples/chain/src/test/java/chain/ChainTest.java")))
+                .hasSizeLessThanOrEqualTo(40);
+    }
+
+    /** With this bug, the head acknowledges a client's latest request when an earlier one commits. */
+    @Test
+    @Tag("live")
+    void the_report_of_an_early_acknowledgement_is_short_and_shows_that_message(@TempDir Path directory)
+            throws Exception {
+        String condition = "state.sessions.get(entry.client()).seq() == entry.seq()";
+        assertThat(new ExampleProject("chain").failures("chain.ChainTest", condition, "true", directory))
+                .first()
+                .asString()
+                .containsPattern("\\s(1?\\d|20) operations: \\d+ succeeded")
+                .containsPattern("RESULT \\d+ \\d+ .*\\R.*RETURN swap");
+    }
+}
