@@ -42,9 +42,14 @@ class StaleReadTest {
             strings = {
                 "cachedHash",
                 "finalFields",
+                "finalFieldsAfterManyWrites",
+                "finalFieldsAtHotSite",
+                "finalFieldsInCopiedArray",
+                "publicationAfterFence",
                 "valueThatAnEarlierThreadHasSeen",
                 "readAfterSleep",
                 "writeOfTheJdk",
+                "equalWriteOfTheJdk",
                 "overwrittenObjectIsCollected",
                 "messageOfNullPointerException"
             })

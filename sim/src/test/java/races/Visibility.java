@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.workload.Concurrently;
+import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
@@ -134,6 +135,58 @@ class Visibility {
                 });
     }
 
+    private static Box filled() {
+        Box result = new Box();
+        result.value = 8;
+        return result;
+    }
+
+    private void publish(int times) {
+        for (int i = 0; i < times; i++) {
+            boxes = List.of(filled());
+        }
+    }
+
+    private static void assertFilled(List<?> seen) {
+        assertThat(seen == null ? 8 : ((Box) seen.get(0)).value).isEqualTo(8);
+    }
+
+    @Test
+    void finalFieldsAfterManyWrites() throws Exception {
+        Concurrently.run(() -> publish(10), () -> assertFilled(boxes));
+    }
+
+    @Test
+    void finalFieldsAtHotSite() throws Exception {
+        for (int i = 0; i < 5_000; i++) {
+            hold(null);
+        }
+        Concurrently.run(() -> hold(List.of(filled())), () -> assertFilled((List<?>) held));
+    }
+
+    private void hold(Object object) {
+        held = object;
+    }
+
+    @Test
+    void finalFieldsInCopiedArray() throws Exception {
+        List<?>[] lists = new List<?>[1];
+        started(() -> lists[0] = List.of(filled()));
+        Thread.yield();
+        assertFilled(lists.clone()[0]);
+    }
+
+    @Test
+    void publicationAfterFence() throws Exception {
+        Concurrently.run(
+                () -> {
+                    Box created = filled();
+                    VarHandle.releaseFence();
+                    box = created;
+                },
+                () -> assertThat(box == null ? 8 : box.value).isEqualTo(8));
+    }
+
     @Test
     void valueThatAnEarlierThreadHasSeen() throws Exception {
         Concurrently.run(() -> isReady = true, () -> {
@@ -199,6 +252,19 @@ class Visibility {
         Concurrently.run(() -> cells[0] = 1, () -> {
             Arrays.fill(cells, 2);
             assertThat(cells[0]).isPositive();
+        });
+    }
+
+    @Test
+    void equalWriteOfTheJdk() throws Exception {
+        int[] cells = new int[2];
+        Concurrently.run(() -> cells[0] = 1, () -> {
+            Arrays.fill(cells, 1);
+            assertThat(cells[0]).isOne();
+        });
+        Concurrently.run(() -> cells[1] = 2, () -> {
+            System.arraycopy(new int[] {2}, 0, cells, 1, 1);
+            assertThat(cells[1]).isEqualTo(2);
         });
     }
 

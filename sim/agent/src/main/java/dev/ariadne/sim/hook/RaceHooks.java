@@ -21,6 +21,9 @@ public final class RaceHooks {
         STATIC_HOLDER,
         /** The instruction of an {@linkplain #accessed observed access} has been executed. */
         ACCESSED,
+
+        /** The target is an array that the JDK is about to read or write without reports. */
+        ESCAPE,
         /** A call that was reported as an access has returned normally. */
         RETURN,
         /** The call that was just reported as an access concerns an entry of a map. The target is the entry's key. */
@@ -91,6 +94,12 @@ public final class RaceHooks {
     /** Follows the access to a plain field or an array element in observed code. Until this call, the variable may hold a stale value. */
     public static void accessed() {
         report(Event.ACCESSED, null);
+    }
+
+    public static void escapes(@Nullable Object array) {
+        if (array != null) {
+            report(Event.ESCAPE, array);
+        }
     }
 
     public static void entry(@Nullable Object key) {

@@ -79,6 +79,15 @@ final class Shadow extends WeakReference<Object> {
         return added;
     }
 
+    /** Returns the removed variables, with nulls between them. */
+    @Nullable
+    Variable[] removeAll() {
+        @Nullable Variable[] removed = table;
+        table = NONE;
+        size = 0;
+        return removed;
+    }
+
     private static int slotIn(@Nullable Variable[] variables, int key) {
         for (int probe = (key * 0x9E3779B9) >>> 8; ; probe++) {
             int slot = probe & (variables.length - 1);

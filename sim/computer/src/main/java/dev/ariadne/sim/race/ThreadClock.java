@@ -89,6 +89,7 @@ public final class ThreadClock implements RaceHooks.Listener {
             case ACQUIRE -> acquire(target, key);
             case RELEASE -> release(target, key);
             case ACCESS -> access(target, key, site);
+            case ESCAPE -> detector.histories.forgetElements(Objects.requireNonNull(target));
             case ENTRY -> accessEntry(target);
             case RETURN -> endCall(openCalls.remove(site));
             case SEND -> detector.send(key, publish());
@@ -124,7 +125,11 @@ public final class ThreadClock implements RaceHooks.Listener {
 
     /** Returns whether this thread has read, in a race, a reference that the other thread wrote after the given access. */
     boolean hasReadLaterReference(Shadow.Access earlier) {
-        return earlier.time() <= seenInRaces.timeOf(earlier.thread().slot);
+        return includes(seenInRaces, earlier);
+    }
+
+    static boolean includes(VectorClock past, Shadow.Access access) {
+        return access.time() <= past.timeOf(access.thread().slot);
     }
 
     private void synchronize(int key) {
@@ -178,6 +183,8 @@ public final class ThreadClock implements RaceHooks.Listener {
         readsOptimistically &= key == RaceHooks.INITIALIZED; // the program may never validate its stamp
         if (publish().sum == 0) {
             return;
+        } else if (target == RaceHooks.FENCES) { // a reader that follows a reference needs no fence of its own
+            detector.histories.showToAll(clock);
         }
         Shadow shadow = detector.shadows.of(holderOf(target, key));
         if (key == RaceHooks.ANY) {
@@ -290,7 +297,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     }
 
     boolean isAfter(Shadow.Access earlier) {
-        return earlier.thread() == this || earlier.time() <= clock.timeOf(earlier.thread().slot);
+        return earlier.thread() == this || includes(clock, earlier);
     }
 
     private boolean racesWith(Shadow.Access earlier, Shadow object) {

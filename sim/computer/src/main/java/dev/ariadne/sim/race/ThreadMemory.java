@@ -91,6 +91,12 @@ public final class ThreadMemory {
         }
         boolean isElement = site.code.descriptor().isEmpty();
         boolean records = site.writes && isRecorded && site.code.isObserved();
+        boolean isReference = isElement
+                ? target instanceof Object[]
+                : site.code.descriptor().length() > 1;
+        if (site.writes && !records && mayBeStale && isReference) {
+            detector.histories.showToAll(clock.publish()); // the unrecorded value may have final fields
+        }
         if (!records && !isElement && !detector.histories.mayHaveField(key)) {
             return;
         }
@@ -101,7 +107,7 @@ public final class ThreadMemory {
         List<Write> writes = detector.histories.find(cell.base, key);
         // Reflection, a library or System.arraycopy may have changed the variable.
         if (writes != null && ((site.writes && !records) || !cell.holds(writes.get(writes.size() - 1).stored))) {
-            writes.clear();
+            detector.histories.forget(writes);
         } else if (writes != null && !site.writes) {
             read(cell, writes, site, mayBeStale && site.code.isObserved());
         }
@@ -173,6 +179,7 @@ public final class ThreadMemory {
     private boolean mayMiss(Write write) {
         return write.nanos > synchronizedAt - VISIBLE_AFTER_NANOS
                 && !isVisible(write)
+                && !detector.histories.isShownToAll(write)
                 && write.access.thread().process == clock.process
                 // A library may have handed the object over behind a final field.
                 && (!write.access.site().isInConstructor || clock.hasReadLaterReference(write.access));

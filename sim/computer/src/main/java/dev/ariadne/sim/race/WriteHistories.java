@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The latest writes of the variables of one run. Forgetting a write is always safe, because every thread then sees it. */
+/** The latest writes of the variables of one run. Every thread sees a forgotten write, and the writes behind the final fields of its value. */
 final class WriteHistories {
     /** Higher values let a read miss more writes, and need more memory. */
     private static final int WRITES_MAX = 8;
@@ -46,11 +46,42 @@ final class WriteHistories {
     /** The numbers of the fields that have a history in any object, so that a read of another field needs no lookup. */
     private final BitSet writtenFields = new BitSet();
 
+    /** The writes that no read may miss, even in a race. */
+    private VectorClock shown = VectorClock.ZERO;
+
+    void showToAll(VectorClock past) {
+        shown = shown.join(past);
+    }
+
+    boolean isShownToAll(Write write) {
+        return ThreadClock.includes(shown, write.access);
+    }
+
+    void forget(List<Write> writes) {
+        for (Write write : writes) {
+            if (write.behindFinalFields != null) {
+                showToAll(write.behindFinalFields);
+            }
+        }
+        writes.clear();
+    }
+
+    void forgetElements(Object array) {
+        Shadow shadow = objects.created == 0 ? null : objects.find(array);
+        if (shadow != null) {
+            for (Shadow.Variable element : shadow.removeAll()) {
+                if (element != null && element.history != null) {
+                    forget(element.history);
+                }
+            }
+        }
+    }
+
     boolean mayHaveField(int number) {
         return writtenFields.get(number);
     }
 
-    /** Returns the writes of a variable, the oldest first, or null if none is known. The caller may clear the list. */
+    /** Returns the writes of a variable, the oldest first, or null if none is known. */
     @Nullable
     List<Write> find(Object base, int key) {
         Shadow shadow = objects.created == 0 ? null : objects.find(base);
@@ -69,12 +100,13 @@ final class WriteHistories {
         if (variable.history == null) {
             variable.history = new ArrayList<>(2);
         } else if (variable.history.size() == WRITES_MAX) {
-            variable.history.remove(0);
+            forget(variable.history.subList(0, 1));
         }
         variable.history.add(write);
     }
 
     void clear() {
+        shown = VectorClock.ZERO;
         if (objects.created > 0) {
             objects = new ShadowTable();
             writtenFields.clear();

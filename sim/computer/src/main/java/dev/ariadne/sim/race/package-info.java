@@ -35,6 +35,7 @@
  *   <li>A thread that waits or synchronizes in any way sees all writes except the very recent ones.
  *   <li>Once a thread has seen a write, neither that thread nor a thread that follows it returns to an older value.
  *   <li>A reference to an object of a library or of the JDK shows the whole past of its writer, because the object may have final fields.
+ *   <li>All threads see the writes before a fence, and the elements of an array that the user's code has passed to the JDK.
  *   <li>A write in a constructor can be missed only after the user's code has published a reference in a race.
  * </ul>
  *

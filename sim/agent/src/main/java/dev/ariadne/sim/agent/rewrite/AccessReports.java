@@ -4,6 +4,7 @@ import dev.ariadne.sim.agent.CheckedSite;
 import dev.ariadne.sim.agent.CheckedSite.Kind;
 import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.library.JacocoProbes;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -181,6 +182,9 @@ final class AccessReports extends SynchronizationReports {
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
         hasProbes |= JacocoProbes.isAdded(name);
+        if (isObserved && (type.startsWith("java/") || type.startsWith(ARRAY))) {
+            reportArrays(type, name, Type.getArgumentTypes(descriptor));
+        }
         int site = -1;
         if ((opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)
                 && CHECKED_TYPES.matcher(type).matches()) {
@@ -199,6 +203,24 @@ final class AccessReports extends SynchronizationReports {
         if (site >= 0 && type.startsWith("java/util/")) {
             push(site);
             hook("returned", "(I)V");
+        }
+    }
+
+    /** Reports the arrays that a call passes to the JDK. */
+    private void reportArrays(String type, String name, Type[] arguments) {
+        if (type.startsWith(ARRAY) && name.equals("clone")) {
+            mv.visitInsn(Opcodes.DUP);
+            hook("escapes", "(Ljava/lang/Object;)V");
+        }
+        for (int i = 0; i < arguments.length; i++) {
+            if (arguments[i].getSort() == Type.ARRAY
+                    || (name.equals("arraycopy") && Operands.isReference(arguments[i]))) {
+                Type[] above = Arrays.copyOfRange(arguments, i + 1, arguments.length);
+                operands.save(above);
+                mv.visitInsn(Opcodes.DUP);
+                hook("escapes", "(Ljava/lang/Object;)V");
+                operands.restore(above);
+            }
         }
     }
 
