@@ -21,7 +21,6 @@ public final class RaceHooks {
         STATIC_HOLDER,
         /** The instruction of an {@linkplain #accessed observed access} has been executed. */
         ACCESSED,
-
         /** The target is an array that the JDK is about to read or write without reports. */
         ESCAPE,
         /** A call that was reported as an access has returned normally. */

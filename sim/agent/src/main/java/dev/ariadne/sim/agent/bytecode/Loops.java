@@ -24,6 +24,11 @@ import org.objectweb.asm.Opcodes;
  * @param onFlags has the bit of each backward jump that belongs to a flag loop
  */
 public record Loops(int locals, BitSet open, BitSet onFlags) {
+    /** The tests of other modules cannot name ASM's types, because this module's jar relocates them. */
+    static Map<String, Loops> ofFile(byte[] classFile) {
+        return of(new ClassReader(classFile));
+    }
+
     /** Returns the loops of each method that has any, by the method's name and descriptor. */
     public static Map<String, Loops> of(ClassReader reader) {
         Map<String, Loops> found = new HashMap<>();

@@ -3,10 +3,10 @@ package dev.ariadne.sim.agent.bytecode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import com.google.common.io.Resources;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassReader;
 
 class FlagLoopsTest {
     @SuppressWarnings({"unused", "LoopConditionChecker", "MethodCanBeStatic"})
@@ -68,7 +68,8 @@ class FlagLoopsTest {
 
     @Test
     void flag_loop_can_be_ended_only_by_other_code() throws IOException {
-        Map<String, Loops> loops = Loops.of(new ClassReader(Samples.class.getName()));
+        byte[] file = Resources.toByteArray(Resources.getResource(Samples.class, "FlagLoopsTest$Samples.class"));
+        Map<String, Loops> loops = Loops.ofFile(file);
 
         assertThat(loops).hasSize(9);
         assertThat(Maps.filterValues(loops, each -> !each.onFlags().isEmpty()))
