@@ -91,9 +91,8 @@ public final class ThreadMemory {
         }
         boolean isElement = site.code.descriptor().isEmpty();
         boolean records = site.writes && isRecorded && site.code.isObserved();
-        boolean isReference = isElement
-                ? target instanceof Object[]
-                : site.code.descriptor().length() > 1;
+        boolean isReference =
+                isElement ? target instanceof Object[] : site.code.descriptor().length() > 1;
         if (site.writes && !records && mayBeStale && isReference) {
             detector.histories.showToAll(clock.publish()); // the unrecorded value may have final fields
         }
