@@ -81,7 +81,10 @@ public final class FileDisk implements Disk, Closeable {
         return open(directory, /* preallocates= */ true);
     }
 
-    /** Like {@link #open(Path)}, for a program that relies on the length of its files after a crash, or opens a file twice. */
+    /**
+     * Like {@link #open(Path)}, for a program that relies on the length of its files after a crash, or opens a file twice. This disk also syncs only on
+     * request. Linux reports a failed sync only once, so a program that repeats a failed write would never learn that its earlier writes are lost.
+     */
     @Internal
     public static FileDisk openWithoutPreallocation(Path directory) throws IOException {
         return open(directory, /* preallocates= */ false);
@@ -287,7 +290,7 @@ public final class FileDisk implements Disk, Closeable {
 
         @Override
         public int write(long position, ByteBuffer from) throws IOException {
-            if (unsynced >= UNSYNCED_BYTES_MAX) {
+            if (preallocates && unsynced >= UNSYNCED_BYTES_MAX) {
                 force();
             }
             try {

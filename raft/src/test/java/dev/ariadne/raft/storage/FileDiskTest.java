@@ -158,6 +158,17 @@ class FileDiskTest extends DiskContract {
         }
     }
 
+    /** A program that repeats a failed write would not learn that a sync inside that write has lost its earlier writes. */
+    @Test
+    void a_disk_without_preallocation_never_syncs_inside_a_write() throws IOException {
+        try (FileDisk plain = FileDisk.openWithoutPreallocation(parent.resolve("plain"));
+                DiskFile file = plain.create("snapshot")) {
+            file.write(0, ByteBuffer.allocate(2 << 20));
+            file.write(file.size(), ByteBuffer.allocate(1));
+            assertThat(plain.syncs()).isZero();
+        }
+    }
+
     @Test
     void log_is_synced_only_on_request() throws IOException {
         ByteBuffer batch = ByteBuffer.allocate(600 << 10);
