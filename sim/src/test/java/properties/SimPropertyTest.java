@@ -52,6 +52,10 @@ class SimPropertyTest {
         record Note(String text) implements Step {}
     }
 
+    static class Shape {}
+
+    static class Circle extends Shape {}
+
     static class OnHosts extends Sample {
         private int boots;
 
@@ -79,6 +83,26 @@ class SimPropertyTest {
         @Provide
         Arbitrary<Runnable> functions() {
             return Arbitraries.just(() -> {});
+        }
+
+        @Property(tries = 5, seed = "1")
+        @SimProperty
+        void has_a_subclass(Sim sim, @ForAll("shapes") List<Shape> shapes) {}
+
+        @Provide
+        Arbitrary<List<Shape>> shapes() {
+            return Arbitraries.just(List.of(new Circle()));
+        }
+
+        @Property(tries = 5, seed = "1")
+        @SimProperty
+        boolean has_the_declared_class(Sim sim, @ForAll("circles") List<Circle> circles) {
+            return false;
+        }
+
+        @Provide
+        Arbitrary<List<Circle>> circles() {
+            return Arbitraries.just(List.of(new Circle()));
         }
     }
 
@@ -150,6 +174,12 @@ class SimPropertyTest {
     @Test
     void an_input_that_a_plan_cannot_store_is_rejected() {
         assertThat(failure(OnHosts.class, "has_a_function")).contains("a plan cannot store the java.lang.Runnable");
+    }
+
+    @Test
+    void an_object_is_rejected_if_its_copy_would_have_another_class() {
+        assertThat(failure(OnHosts.class, "has_a_subclass")).contains("a plan cannot store", "its copy differs");
+        assertThat(failure(OnHosts.class, "has_the_declared_class")).contains("The property has returned false.");
     }
 
     @Test

@@ -17,8 +17,10 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,10 @@ final class PropertyInput {
             .serializeNulls()
             .disableHtmlEscaping()
             .create();
+
+    /** Also writes the class of each object, because a copy has the declared class instead of a subclass. */
+    private final Gson withClasses =
+            gson.newBuilder().registerTypeAdapterFactory(new ClassNames()).create();
 
     PropertyInput(Method method) {
         this.method = method;
@@ -62,7 +68,7 @@ final class PropertyInput {
             Object copy = gson.fromJson(json.toString(), type);
             // A class need not implement equals.
             if (Objects.deepEquals(value, copy)
-                    || (copy != null && gson.toJson(copy, type).equals(gson.toJson(value, type)))) {
+                    || (copy != null && withClasses.toJson(copy, type).equals(withClasses.toJson(value, type)))) {
                 return json;
             }
         } catch (JsonParseException | IllegalArgumentException | UnsupportedOperationException e) {
@@ -78,6 +84,32 @@ final class PropertyInput {
         return Arrays.stream(method.getGenericParameterTypes())
                 .map(type -> type.equals(Sim.class) ? sim : gson.<Object>fromJson(values.next(), type))
                 .toArray();
+    }
+
+    /** Writes an object of one of the test's classes together with the name of that class. */
+    private static final class ClassNames implements TypeAdapterFactory {
+        @Override
+        public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> token) {
+            if (token.getRawType().getClassLoader() == null
+                    || Collection.class.isAssignableFrom(token.getRawType())
+                    || Map.class.isAssignableFrom(token.getRawType())) {
+                return null;
+            }
+            TypeAdapter<T> fields = gson.getDelegateAdapter(this, token);
+            return new TypeAdapter<T>() {
+                @Override
+                public void write(JsonWriter out, T value) throws IOException {
+                    out.beginArray().value(value.getClass().getName());
+                    fields.write(out, value);
+                    out.endArray();
+                }
+
+                @Override
+                public T read(JsonReader in) {
+                    throw new UnsupportedOperationException();
+                }
+            }.nullSafe();
+        }
     }
 
     /** Writes a value of a sealed type as an object whose only member is named after the value's class. */
