@@ -314,7 +314,10 @@ final class Adversary {
         String kind = move.kind();
         TimedFault counted = kind == null ? null : FaultCounts.principal(kind, move.lines());
         for (TimedFault line : move.lines()) {
-            TimedFault planned = handler != null && line.at() == world.now() ? atHandler(handler, line.fault()) : line;
+            Fault fault = pace.withinSeries(line.fault());
+            TimedFault planned = handler != null && line.at() == world.now()
+                    ? atHandler(handler, fault)
+                    : new TimedFault(line.at(), fault);
             inject.accept(line.equals(counted) ? kind : null, planned);
             if (FaultVariants.immediate(line.fault()) instanceof Fault.Crash crash
                     && crash.kind() == Crash.PROCESS_KILL

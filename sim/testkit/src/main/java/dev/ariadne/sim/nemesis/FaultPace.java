@@ -2,6 +2,8 @@ package dev.ariadne.sim.nemesis;
 
 import static dev.ariadne.sim.nemesis.RandomFault.any;
 
+import dev.ariadne.sim.network.Latency;
+import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
@@ -18,6 +20,9 @@ final class FaultPace {
     private static final int FAULTS_MIN = 12;
 
     private static final int FAULTS_MAX = 128;
+
+    /** A healthy link has such delays too. With much shorter ones, the programs would exchange many more messages during the fault. */
+    private static final long HEALTHY_DELAY = 1_000_000;
 
     private final World world;
     private final Faults faults;
@@ -108,6 +113,28 @@ final class FaultPace {
             nanos = Math.min(nanos, seriesEnd - world.now() - 1);
         }
         return Math.max(1, nanos);
+    }
+
+    /** Returns a fault that begins now, with a link quality whose last message arrives before the end of the series. */
+    Fault withinSeries(Fault fault) {
+        if (faults.limitsOverlaps() && fault instanceof Fault.Network f) {
+            return new Fault.Network(withinSeries(f.quality(), f.nanos()), f.nanos());
+        } else if (faults.limitsOverlaps() && fault instanceof Fault.BadLink f) {
+            return new Fault.BadLink(f.from(), f.to(), withinSeries(f.quality(), f.nanos()), f.nanos());
+        }
+        return fault;
+    }
+
+    private LinkQuality withinSeries(LinkQuality quality, long faultNanos) {
+        // The queue, the latency and the delay of a duplicate add up, so each gets a third of the time.
+        long share = Math.max(HEALTHY_DELAY, (seriesEnd - world.now() - faultNanos) / 3);
+        LinkQuality limited = quality.withDuplicates(quality.duplicate(), Math.min(quality.duplicateNanos(), share));
+        if (quality.latency().nanos(Latency.BELOW_ONE) > share) {
+            limited = limited.withLatency(new Latency.Uniform(share / 8, share));
+        }
+        boolean queuesTooLong =
+                quality.bytesPerSecond() > 0 && 1e9 * quality.queueBytes() / quality.bytesPerSecond() > share;
+        return queuesTooLong ? limited.withBandwidth(0, 0) : limited;
     }
 
     /** Returns whether no fault may begin until {@link #calmEnd}. */

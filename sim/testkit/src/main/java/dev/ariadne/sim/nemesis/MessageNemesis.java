@@ -5,6 +5,7 @@ import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 
 /** Drops, holds and duplicates single messages. If several faults match a message, the fault that ends last hits it. */
@@ -13,6 +14,7 @@ final class MessageNemesis {
     private final Agenda agenda;
     private final SimNetwork network;
     private final IntPredicate isEventDriven;
+    private final BooleanSupplier hasOrderedLinks;
     private final List<Active> active = new ArrayList<>();
 
     private record Held(int to, Runnable delivery) {}
@@ -39,11 +41,17 @@ final class MessageNemesis {
         }
     }
 
-    MessageNemesis(World world, Agenda agenda, SimNetwork network, IntPredicate isEventDriven) {
+    MessageNemesis(
+            World world,
+            Agenda agenda,
+            SimNetwork network,
+            IntPredicate isEventDriven,
+            BooleanSupplier hasOrderedLinks) {
         this.world = world;
         this.agenda = agenda;
         this.network = network;
         this.isEventDriven = isEventDriven;
+        this.hasOrderedLinks = hasOrderedLinks;
     }
 
     /** If the fault concerns single messages, begins it and returns true. Otherwise returns false. */
@@ -54,7 +62,11 @@ final class MessageNemesis {
             it.feel(holdsMessagesFor(f.node()));
             active.forEach(each -> release(each, to -> to == f.node()));
         } else if (it.fault instanceof Fault.LateDelivery f && isEventDriven.test(f.to())) {
-            begin(it, new Fault.Delay(List.of(f.from()), List.of(f.to()), Fault.OfMessages.ANY_LABEL, 1, f.nanos()));
+            // On an ordered link, the later messages wait behind the late one.
+            int count = hasOrderedLinks.getAsBoolean() ? 0 : 1;
+            begin(
+                    it,
+                    new Fault.Delay(List.of(f.from()), List.of(f.to()), Fault.OfMessages.ANY_LABEL, count, f.nanos()));
         } else {
             return false;
         }

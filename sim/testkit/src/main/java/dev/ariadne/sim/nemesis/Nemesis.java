@@ -60,7 +60,8 @@ public final class Nemesis {
         ofDisks = new DiskNemesis(world, supervisor);
         ofProcesses = new ProcessNemesis(agenda, world, supervisor);
         ofPrograms = new ProgramNemesis(world, supervisor, agenda);
-        ofMessages = new MessageNemesis(world, agenda, network, ofPrograms.activity.nodes::contains);
+        ofMessages =
+                new MessageNemesis(world, agenda, network, ofPrograms.activity.nodes::contains, this::hasOrderedLinks);
         diskCalls = new DiskCallLog(supervisor);
         custom = new CustomNemesis(agenda);
         network.quality(usual);

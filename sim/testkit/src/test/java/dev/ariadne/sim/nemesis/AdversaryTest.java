@@ -84,6 +84,27 @@ class AdversaryTest {
     }
 
     @Test
+    void a_degraded_link_delays_no_message_beyond_the_longest_outage() {
+        for (PingRing run :
+                seeds(20, Faults.of(NETWORK, BAD_LINK).during(ofSeconds(2)).lasting(ofMillis(120)))) {
+            assertThat(run.pings).allMatch(ping -> ping.delay() < 126 * MILLI);
+        }
+    }
+
+    @Test
+    void the_usual_faults_keep_ordered_links_in_order() {
+        for (long seed = 0; seed < 40; seed++) {
+            List<PingRing> rings = new ArrayList<>();
+            Simulation test = sim -> {
+                sim.nemesis().usual(LinkQuality.GOOD.withOrder());
+                PingRing.under(Faults.usual().during(ofSeconds(1)), rings).run(sim);
+            };
+            Sim.play(test, seed, Budget.USUAL, new Trace());
+            assertThat(rings.get(0).pings).map(PingRing.Ping::sent).isSorted().doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
     void ordered_links_stay_ordered_and_spared_links_get_no_partition() {
         for (long seed = 0; seed < 20; seed++) {
             List<PingRing> rings = new ArrayList<>();
