@@ -203,6 +203,66 @@ class HistoryWorkloadTest {
     }
 
     @Test
+    void a_client_that_halts_fails_the_run() throws Exception {
+        Simulation simulation = sim -> {
+            startServer(sim, Bug.NONE);
+            HistoryWorkload.of(sim, Models.register(0L), HistoryWorkloadTest::generate)
+                    .hostClients(List.of(5), RegisterClient::new, (client, call) -> {
+                        if (!call.isRead()) {
+                            throw client.host.halt("unexpected response");
+                        }
+                        return client.perform(call);
+                    })
+                    .run(FAULTS);
+        };
+        Sim sim = replay(simulation, "op 1000000 node5 read", "op 9000000 node5 write 7");
+        assertThat(String.valueOf(sim.violation())).contains("node5 has halted");
+    }
+
+    @Test
+    void a_stopped_client_and_a_halted_server_are_named_gaps() throws Exception {
+        Simulation simulation = sim -> {
+            sim.after(Duration.ofMillis(50), () -> sim.supervisor().crash(5, Crash.PROCESS_KILL));
+            sim.start(3, host -> {
+                if (host.incarnation() > 1) {
+                    throw host.halt("corrupt log");
+                }
+                return (from, message) -> {};
+            });
+            register(Bug.NONE).run(sim);
+        };
+        Sim sim = replay(simulation, CRASH.replace("node=1", "node=3"), "op 1000000 node5 read");
+        NotChecked gaps = new NotChecked(runner(simulation));
+        gaps.add(sim);
+        assertThat(sim.violation()).isNull();
+        assertThat(String.join("\n", gaps.shortLines())).contains("node5 was down", "node3 has halted");
+    }
+
+    @Test
+    void a_history_that_never_runs_fails_the_run() throws Exception {
+        Simulation simulation = sim -> {
+            startServer(sim, Bug.NONE);
+            HistoryWorkload.of(sim, Models.register(0L), HistoryWorkloadTest::generate)
+                    .hostClients(List.of(5), RegisterClient::new, RegisterClient::perform);
+            sim.run(FAULTS);
+        };
+        assertThat(String.valueOf(replay(simulation, CRASH).violation())).contains("Call HistoryWorkload.run");
+    }
+
+    @Test
+    void the_recorder_decides_which_exceptions_mean_no_effect() throws Exception {
+        Simulation simulation = sim -> {
+            startServer(sim, Bug.NONE);
+            workload = HistoryWorkload.of(sim, Models.register(0L), HistoryWorkloadTest::generate)
+                    .hostClients(List.of(5), RegisterClient::new, RegisterClient::perform);
+            workload.history().treatAsFailedIf(TimeoutException.class::isInstance);
+            workload.run(FAULTS);
+        };
+        replay(simulation, CRASH, "op 500000000 node5 write 7");
+        assertThat(operations().get(0).outcome()).isEqualTo(Outcome.FAIL);
+    }
+
+    @Test
     void an_operation_can_start_at_the_boot_of_its_client() throws Exception {
         assertThat(replay(register(Bug.NONE), "op 0 node5 write 7").violation()).isNull();
         assertThat(operations()).allMatch(Operation::ok);

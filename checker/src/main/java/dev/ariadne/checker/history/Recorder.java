@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,12 @@ public final class Recorder {
     public synchronized Recorder treatAsFailedIf(Predicate<? super Exception> condition) {
         isDefiniteFailure = isDefiniteFailure.or(condition);
         return this;
+    }
+
+    /** Returns the outcome of an operation that has ended with this exception. */
+    @Internal
+    public Outcome outcomeOf(Exception exception) {
+        return isDefiniteFailure.test(exception) ? Outcome.FAIL : Outcome.UNKNOWN;
     }
 
     /** Records a read of a register. The lambda returns the value, or null if the register is empty. */
@@ -213,7 +220,7 @@ public final class Recorder {
             if (exception instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            return new Result<>(isDefiniteFailure.test(exception) ? Outcome.FAIL : Outcome.UNKNOWN, null, exception);
+            return new Result<>(outcomeOf(exception), null, exception);
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,7 +76,6 @@ public final class HistoryWorkload {
     /** The scripts of the clients on machines, by their names. */
     private final Map<String, @Nullable Script> machineClients = new TreeMap<>();
 
-    private Predicate<Throwable> isDefiniteFailure = failure -> false;
     private long generated;
     private boolean hasRun;
 
@@ -104,8 +102,7 @@ public final class HistoryWorkload {
             List<Integer> ids, Program<C> program, BiFunction<? super C, Call, ? extends CompletionStage<?>> perform) {
         checkNotRun();
         for (int id : ids) {
-            hostClients.add(
-                    new HostClient<>(sim, id, program, perform, history, failure -> isDefiniteFailure.test(failure)));
+            hostClients.add(new HostClient<>(sim, id, program, perform, history));
         }
         return this;
     }
@@ -131,7 +128,6 @@ public final class HistoryWorkload {
     /** Declares that an operation that ends with this exception has had no effect, and never will. */
     public HistoryWorkload treatAsFailed(Class<? extends Exception> type) {
         history.treatAsFailed(type);
-        isDefiniteFailure = isDefiniteFailure.or(type::isInstance);
         return this;
     }
 
@@ -159,6 +155,7 @@ public final class HistoryWorkload {
                         .filter(HostClient::isWorking)
                         .map(HostClient::describe)
                         .collect(Collectors.joining()));
+        hostClients.forEach(HostClient::reportIfDown);
         Linearizability.assertHolds(model, history);
     }
 

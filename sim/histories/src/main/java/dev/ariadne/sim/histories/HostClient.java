@@ -13,14 +13,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a script through an event-driven client. */
 final class HostClient<C extends Booted> {
     private final Sim sim;
     private final Recorder history;
-    private final Predicate<Throwable> isDefiniteFailure;
     private final BiFunction<? super C, Call, ? extends CompletionStage<?>> perform;
     private final SimProcess process;
     private @Nullable C program;
@@ -37,12 +35,10 @@ final class HostClient<C extends Booted> {
             int id,
             Program<C> boot,
             BiFunction<? super C, Call, ? extends CompletionStage<?>> perform,
-            Recorder history,
-            Predicate<Throwable> isDefiniteFailure) {
+            Recorder history) {
         this.sim = sim;
         this.perform = perform;
         this.history = history;
-        this.isDefiniteFailure = isDefiniteFailure;
         process = sim.start(id, host -> {
             C booted = boot.boot(host);
             program = booted;
@@ -54,6 +50,7 @@ final class HostClient<C extends Booted> {
         });
         sim.supervisor().spare(id);
         sim.nemesis().addClientProgram(id);
+        HistoryHarness.of(sim).addProgram(name());
     }
 
     String name() {
@@ -107,8 +104,9 @@ final class HostClient<C extends Booted> {
             fail(failure);
             return;
         }
-        Outcome outcome =
-                failure == null ? Outcome.OK : isDefiniteFailure.test(failure) ? Outcome.FAIL : Outcome.UNKNOWN;
+        Outcome outcome = failure == null
+                ? Outcome.OK
+                : failure instanceof Exception exception ? history.outcomeOf(exception) : Outcome.UNKNOWN;
         history.complete(
                 Objects.requireNonNull(inFlight),
                 outcome,
@@ -124,9 +122,15 @@ final class HostClient<C extends Booted> {
         HistoryHarness.of(sim).uncaught(name(), error);
     }
 
-    /** Returns whether the client has more to do. A client that the test has stopped has not. */
+    /** Returns whether the client has more to do. A client that is down has not. */
     boolean isWorking() {
         return script != null && !script.isOver() && process.state() != SimProcess.State.DOWN;
+    }
+
+    void reportIfDown() {
+        if (script != null && !script.isOver() && process.state() == SimProcess.State.DOWN) {
+            HistoryHarness.of(sim).clientIsDown(name(), process);
+        }
     }
 
     String describe() {

@@ -5,6 +5,7 @@ import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.process.SimProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 public final class HistoryHarness {
     private final Simulator simulator;
     private final Set<String> clients = new TreeSet<>();
+    private final Set<String> programs = new TreeSet<>();
     private final List<TimedOperation> operations = new ArrayList<>();
     private final List<LongConsumer> starts = new ArrayList<>();
 
@@ -38,6 +40,27 @@ public final class HistoryHarness {
         String name = simulator.participants.nextClientName();
         simulator.participants.client(name, code, testCode);
         return name;
+    }
+
+    /** Declares an event-driven client, whose history must run before the test ends. */
+    public void addProgram(String client) {
+        programs.add(client);
+    }
+
+    void checkProgramsHaveRun() {
+        if (!clients.containsAll(programs)) {
+            simulator.violated(
+                    "Client never started",
+                    "The history never ran. Call HistoryWorkload.run after adding its clients.");
+        }
+    }
+
+    /** Reports an event-driven client that was down before its last operation. Only the test may stop a client. */
+    public void clientIsDown(String client, SimProcess process) {
+        if (simulator.participants.programExits.hasHalted(process)) {
+            throw simulator.stop("Client did not finish", client + " has halted before the end of its operations.");
+        }
+        notChecked("The history lacks some final operations, because " + client + " was down after the faults.");
     }
 
     /** Runs an action when the next fault window opens, before the clients on machines start. It receives the window's length in nanoseconds. */

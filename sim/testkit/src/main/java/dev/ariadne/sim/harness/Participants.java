@@ -45,9 +45,6 @@ final class Participants {
     /** The time for which workloads run if the test requests no faults. */
     private static final Duration LOAD_WITHOUT_FAULTS = Duration.ofSeconds(10);
 
-    /** The default delay of systemd. */
-    private static final Duration RESTART_DELAY = Duration.ofMillis(100);
-
     /** Every process has its three standard streams open. */
     private static final int STANDARD_STREAMS = 3;
 
@@ -57,6 +54,7 @@ final class Participants {
     private final List<Machine> unstartedServers = new ArrayList<>();
     private final Queue<Runnable> preparations = new ArrayDeque<>();
     private final List<Client> clients = new ArrayList<>();
+    final ProgramExits programExits;
     final Workloads workloads;
     private final WorkloadMachines workloadMachines;
 
@@ -77,6 +75,7 @@ final class Participants {
 
     Participants(Sim sim) {
         this.sim = sim;
+        programExits = new ProgramExits(sim);
         workloads = new Workloads(new WorkloadHarness(sim));
         workloadMachines = new WorkloadMachines(sim, workloads);
     }
@@ -456,7 +455,7 @@ final class Participants {
     /** Must be called when a process has exited. */
     void exited(int id) {
         if (requiresFaults && sim.simulator.added.stream().noneMatch(machine -> machine.id() == id)) {
-            restartAfterDiskError(sim.supervisor().process(id));
+            programExits.exited(sim.supervisor().process(id));
         }
         for (Machine machine : sim.simulator.added) {
             hasServerExited |= machine.id() == id && Services.hasFailed(machine);
@@ -477,15 +476,10 @@ final class Participants {
         }
     }
 
-    /** Restarts an event-driven program that a disk fault has stopped. The failed call can end after the faults have ended. */
-    private void restartAfterDiskError(SimProcess process) {
-        int incarnation = process.incarnations();
-        if (process.hasMetDiskError()) {
-            sim.after(RESTART_DELAY, () -> {
-                if (process.incarnations() == incarnation) {
-                    sim.supervisor().start(process.id());
-                }
-            });
+    /** Must be called when the test has returned. */
+    void testIsOver() {
+        if (requiresFaults) {
+            programExits.testIsOver(timeout);
         }
     }
 

@@ -253,6 +253,8 @@ public final class Simulator {
         boolean hasFailedItself = false;
         try {
             simulation.run(sim);
+            histories.checkProgramsHaveRun();
+            participants.testIsOver();
             if (machines != null) {
                 machines.testIsOver();
                 LastingCycles.check(this, world, machines);

@@ -78,6 +78,23 @@ class ProgramWindowTest {
     }
 
     @Test
+    void the_boot_after_the_window_is_checked_even_if_the_test_ends_at_once() throws IOException {
+        Simulation test = sim -> {
+            sim.start(1, host -> {
+                if (host.incarnation() > 1) {
+                    host.disk().open("missing").close();
+                }
+                return (from, bytes) -> {};
+            });
+            sim.run(Faults.of(CRASH).during(ofMillis(100)));
+        };
+        Plan plan = PingRing.plan("50000000 crash node=1 kind=PROCESS_KILL down=5000000");
+        assertThat(String.valueOf(
+                        Sim.play(test, plan, Budget.USUAL, new Trace()).violation()))
+                .contains("failed to boot");
+    }
+
+    @Test
     void a_program_that_halts_after_the_window_because_of_a_fault_restarts() throws IOException {
         Sim sim = afterWindow(
                 host -> {
