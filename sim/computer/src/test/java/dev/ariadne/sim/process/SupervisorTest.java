@@ -131,7 +131,7 @@ class SupervisorTest {
             world.runUntil(world.now() + 1_000_000);
             supervisor.crash(id, Crash.PROCESS_KILL);
             supervisor.crash(id, Crash.POWER_FAILURE);
-            if (process.disk().list().isEmpty()) {
+            if (process.disk().aside(process.disk()::list).isEmpty()) {
                 missing.add("lost f" + id + ": its name, which was not synced");
             }
         }
