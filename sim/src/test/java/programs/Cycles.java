@@ -97,6 +97,19 @@ final class Cycles {
                     never.await(); // cause: condition
                 });
             }
+            case "condition with read lock" -> {
+                Condition changed = prices.writeLock().newCondition();
+                start("first", 100, () -> {
+                    prices.writeLock().lock();
+                    changed.signal();
+                    prices.writeLock().unlock();
+                });
+                yield start("last", 0, () -> {
+                    prices.writeLock().lock();
+                    prices.readLock().lock();
+                    changed.await();
+                });
+            }
             case "wait" -> {
                 start("last", 100, () -> {
                     synchronized (monitor) {

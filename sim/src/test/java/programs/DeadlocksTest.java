@@ -99,6 +99,7 @@ class DeadlocksTest {
             strings = {
                 "two readers",
                 "released read lock",
+                "condition with read lock",
                 "timed lock",
                 "timed queued writer",
                 "timed join",

@@ -81,11 +81,17 @@ record Dependency(
                 return;
             }
             for (SimThread reader : thread.threads.alive()) {
-                if (OwnedLocks.reads(reader, lock)) {
+                if (OwnedLocks.reads(reader, lock) && !awaitsConditionOf(reader, lock)) {
                     all.add(ofLock(thread, kind, lock, reader));
                 }
             }
         }
+    }
+
+    /** A thread that awaits a condition of the write lock has released its read locks too. */
+    private static boolean awaitsConditionOf(SimThread thread, AbstractOwnableSynchronizer lock) {
+        Object blocker = thread.waits.blocker;
+        return blocker != null && lock.equals(OwnedLocks.ofCondition(blocker));
     }
 
     /** Adds the first writer without a timeout that is ahead of a reader. The later writers wait for the same threads. */
