@@ -45,6 +45,11 @@ class StaleReadTest {
                 "finalFieldsAfterManyWrites",
                 "finalFieldsAtHotSite",
                 "finalFieldsInCopiedArray",
+                "finalFieldsInMethodsOfRecord",
+                "finalFieldsOfComparedRecord",
+                "finalFieldsOfClone",
+                "publicationInSkipList",
+                "interruptThatAnotherThreadDetects",
                 "publicationAfterFence",
                 "valueThatAnEarlierThreadHasSeen",
                 "readAfterSleep",
@@ -59,7 +64,13 @@ class StaleReadTest {
 
     @Tag("live")
     @ParameterizedTest
-    @ValueSource(strings = {"loopsThatSleepOrSynchronize", "loopWithAnotherExit", "readAfterStateOfThread"})
+    @ValueSource(
+            strings = {
+                "loopsThatSleepOrSynchronize",
+                "loopWithAnotherExit",
+                "loopThatComputesDuringLongSleep",
+                "readAfterStateOfThread"
+            })
     void loop_that_ends_on_hotspot_passes(String test) {
         harmless_race_passes(test);
     }

@@ -8,9 +8,12 @@ import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.workload.Concurrently;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
@@ -32,6 +35,32 @@ class Visibility {
     }
 
     private record Frozen(Box box) {}
+
+    private static final class Amount {
+        int cents;
+
+        static Amount of(int cents) {
+            Amount amount = new Amount();
+            amount.cents = cents;
+            return amount;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Amount amount && amount.cents == cents;
+        }
+
+        @Override
+        public int hashCode() {
+            return cents;
+        }
+    }
+
+    private record Price(Amount amount) implements Cloneable {
+        Price copy() throws CloneNotSupportedException {
+            return (Price) clone();
+        }
+    }
 
     private static boolean isStopped;
     private static String absent;
@@ -177,6 +206,62 @@ class Visibility {
     }
 
     @Test
+    void finalFieldsInMethodsOfRecord() throws Exception {
+        Price expected = new Price(Amount.of(8));
+        Concurrently.run(() -> held = new Price(Amount.of(8)), () -> {
+            if (held instanceof Price price) {
+                assertThat(price.hashCode()).isEqualTo(expected.hashCode());
+            }
+        });
+    }
+
+    @Test
+    void finalFieldsOfComparedRecord() throws Exception {
+        Price expected = new Price(Amount.of(8));
+        Concurrently.run(() -> held = new Price(Amount.of(8)), () -> {
+            if (held instanceof Price price) {
+                assertThat(expected).isEqualTo(price);
+            }
+        });
+    }
+
+    @Test
+    void finalFieldsOfClone() throws Exception {
+        Concurrently.run(() -> held = new Price(Amount.of(8)), () -> {
+            if (held instanceof Price price) {
+                assertThat(price.copy().amount.cents).isEqualTo(8);
+            }
+        });
+    }
+
+    @Test
+    void publicationInSkipList() throws Exception {
+        Map<Integer, Box> map = new ConcurrentSkipListMap<>();
+        Concurrently.run(() -> map.put(1, filled()), () -> {
+            Box seen = map.get(1);
+            assertThat(seen == null ? 8 : seen.value).isEqualTo(8);
+        });
+    }
+
+    @Test
+    void interruptThatAnotherThreadDetects() throws Exception {
+        Thread main = Thread.currentThread();
+        CompletableFuture.allOf(
+                        CompletableFuture.runAsync(
+                                () -> {
+                                    isReady = true;
+                                    main.interrupt();
+                                },
+                                Visibility::started),
+                        CompletableFuture.runAsync(
+                                () -> assertThat(!main.isInterrupted() || isReady)
+                                        .isTrue(),
+                                Visibility::started))
+                .join();
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
     void publicationAfterFence() throws Exception {
         Concurrently.run(
                 () -> {
@@ -223,6 +308,21 @@ class Visibility {
         });
         isReady = true;
         worker.join();
+    }
+
+    @Test
+    void loopThatComputesDuringLongSleep() {
+        Thread janitor = new Thread(() -> Uninterruptibles.sleepUninterruptibly(Duration.ofMinutes(1)));
+        janitor.setDaemon(true);
+        janitor.start();
+        while (hasWork()) {
+            sum++;
+        }
+        assertThat(janitor.isAlive()).isTrue();
+    }
+
+    private boolean hasWork() {
+        return sum < 70_000;
     }
 
     @Test

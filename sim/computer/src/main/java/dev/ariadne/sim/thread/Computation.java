@@ -28,6 +28,12 @@ final class Computation {
      */
     private static final int FLAG_ITERATIONS_MAX = 1 << 15;
 
+    /**
+     * Those iterations skip at most this much of a sleep, because the loop may be computing. They then take less time than those of a busy wait. A
+     * lower value leaves a test with a stop flag and a long sleep fewer schedules.
+     */
+    private static final long FLAG_SKIP_MAX_NANOS = 1_000_000_000;
+
     private final SimThread thread;
     private final Threads threads;
     private final ClockPolling polling = new ClockPolling();
@@ -103,7 +109,7 @@ final class Computation {
         }
     }
 
-    /** Observed code is too slow to spin through a long sleep, so a run with such code lets the other threads run, or skips to the end of that sleep. */
+    /** Observed code is too slow to spin through a long sleep, so a run with such code lets the other threads run, or skips towards the end of that sleep. */
     void afterFlagIterations(int count) {
         if (thread.memory != null) {
             thread.memory.iteratedOnFlag(count);
@@ -115,7 +121,7 @@ final class Computation {
         flagIterations = 0;
         long nanos = threads.isAnyReady()
                 ? TURNS_NANOS * FLAG_ITERATIONS_MAX / LoopHooks.ITERATIONS
-                : threads.untilFirstSleepEnds();
+                : Math.min(threads.untilFirstSleepEnds(), FLAG_SKIP_MAX_NANOS);
         if (nanos > 0 && threads.schedule.permitsStaleReads()) {
             computeFor(nanos);
         } else if (nanos > 0) {

@@ -497,6 +497,8 @@ public final class SimThread extends ProcessGuest {
         callerPolled();
         if (current() == this) {
             computation.beforeInterruptPoll();
+        } else if (clock != null && waits.isInterrupted && current() instanceof SimThread caller) {
+            caller.follow(this); // an interrupt happens before its detection by any thread (JLS 17.4.4)
         }
         return waits.isInterrupted;
     }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -185,6 +186,10 @@ final class AccessReports extends SynchronizationReports {
         if (isObserved && (type.startsWith("java/") || type.startsWith(ARRAY))) {
             reportArrays(type, name, Type.getArgumentTypes(descriptor));
         }
+        if (opcode != Opcodes.INVOKESTATIC && name.equals("clone") && descriptor.startsWith("()")) {
+            mv.visitInsn(Opcodes.DUP); // the JVM reads the final fields
+            report("acquire", RaceHooks.INITIALIZED);
+        }
         int site = -1;
         if ((opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)
                 && CHECKED_TYPES.matcher(type).matches()) {
@@ -204,6 +209,19 @@ final class AccessReports extends SynchronizationReports {
             push(site);
             hook("returned", "(I)V");
         }
+    }
+
+    /** The generated {@code equals}, {@code hashCode} and {@code toString} of a record read the final fields of their operands inside the JDK. */
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        if (bootstrap.getOwner().equals("java/lang/runtime/ObjectMethods")) {
+            int records = Type.getArgumentTypes(descriptor).length;
+            mv.visitInsn(records == 1 ? Opcodes.DUP : Opcodes.DUP2);
+            for (int i = 0; i < records; i++) {
+                report("acquire", RaceHooks.INITIALIZED);
+            }
+        }
+        super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
     }
 
     /** Reports the arrays that a call passes to the JDK. */

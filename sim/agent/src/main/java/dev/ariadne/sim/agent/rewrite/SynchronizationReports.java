@@ -29,6 +29,10 @@ class SynchronizationReports extends MethodVisitor {
     private static final String[] JDK_THREAD_STATE = {
         "java/util/concurrent/ThreadLocalRandom", "java/util/concurrent/locks/LockSupport"
     };
+
+    /** This class and its nodes have no volatile fields. It writes them atomically, and reads them after a fence. */
+    private static final String SKIP_LIST = "java/util/concurrent/ConcurrentSkipListMap";
+
     private static final String[] FILE_TYPES = {
         "java/io/File",
         "java/io/RandomAccessFile",
@@ -91,12 +95,18 @@ class SynchronizationReports extends MethodVisitor {
     /** Two fields with the same key only order more accesses than necessary. */
     void reportField(int opcode, String type, String name, String descriptor) {
         if ((isOfProgram ? hierarchy.isOfProgram(type) : concernsJdkClass(type))
-                && hierarchy.mayBeVolatile(type, name)) {
+                && (hierarchy.mayBeVolatile(type, name) || isReadAfterFence(opcode, type, name))) {
             pushOwner(opcode, descriptor);
             report(
                     opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC ? "acquire" : "release",
                     name.hashCode() & Short.MAX_VALUE);
         }
+    }
+
+    private boolean isReadAfterFence(int opcode, String type, String name) {
+        return opcode == Opcodes.GETFIELD
+                && type.startsWith(SKIP_LIST)
+                && hierarchy.ownerOf(type, name).variables.contains(name);
     }
 
     /** Pushes the object whose field an instruction accesses, or null for a static field. */
