@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +59,7 @@ class ReportsTest {
         deposits(sim, " for update", 99);
     }
 
-    private static void charges(Sim sim, boolean checksForDuplicate, Faults others) {
+    private static void charges(Sim sim, boolean checksForDuplicate, Function<Postgres, Faults> others) {
         Postgres db = Postgres.on(sim, "db", SCHEMA).setting("idle_in_transaction_session_timeout", "5s");
         sim.clients(2, client -> {
             for (int i = 0; i < 4; i++) {
@@ -67,20 +68,21 @@ class ReportsTest {
                 Thread.sleep(100);
             }
         });
-        sim.run(others.plus(db.lostCommitResponse()).during(Duration.ofSeconds(5)));
+        sim.run(others.apply(db).plus(db.lostCommitResponse()).during(Duration.ofSeconds(5)));
         assertThat(db.queryColumn("select request from payment"))
                 .doesNotHaveDuplicates()
                 .hasSize(8);
     }
 
+    /** A paused client would move its commits, and the plain shrinker of this test cannot move a fault along with them. */
     static void doubleCharge(Sim sim) {
-        charges(sim, false, Faults.of(PAUSE).lasting(Duration.ofMillis(500)));
+        charges(sim, false, db -> Faults.of(PAUSE).on(db.machine()).lasting(Duration.ofMillis(500)));
     }
 
     @SimTest(seeds = 4)
     @Tag("nightly")
     void a_service_that_checks_for_duplicates_survives_all_faults(Sim sim) {
-        charges(sim, true, Faults.of(CRASH, PARTITION, RESET, PAUSE));
+        charges(sim, true, db -> Faults.of(CRASH, PARTITION, RESET, PAUSE));
     }
 
     @Test
