@@ -33,6 +33,7 @@ class SmallTestSearchTest {
     @ParameterizedTest
     @CsvSource({
         "increment, increment, Race on count",
+        "asynchronousIncrements, increment, Race on count",
         "waitWithoutLoop, wait, Spurious wake-up",
         "referenceToList, list, Race on List",
         "referencesToConcurrentMap, map, Race on map",

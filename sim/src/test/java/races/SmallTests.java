@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,6 +41,13 @@ class SmallTests {
 
     private void add() {
         count++; // cause: increment
+    }
+
+    @Test
+    void asynchronousIncrements() {
+        CompletableFuture.allOf(CompletableFuture.runAsync(this::add), CompletableFuture.runAsync(this::add))
+                .join();
+        assertThat(count).isEqualTo(2);
     }
 
     @Test

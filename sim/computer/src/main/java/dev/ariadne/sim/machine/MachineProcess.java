@@ -507,6 +507,11 @@ final class MachineProcess extends JdkState implements Booted {
     }
 
     @Override
+    public boolean hasChosenProcessors() {
+        return body instanceof TestProcess;
+    }
+
+    @Override
     public ThreadGroup mainGroup() {
         return group;
     }

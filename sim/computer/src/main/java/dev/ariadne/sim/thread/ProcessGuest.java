@@ -95,6 +95,11 @@ abstract class ProcessGuest extends Guest {
     }
 
     @Override
+    public boolean hasChosenProcessors() {
+        return threads.owner.hasChosenProcessors();
+    }
+
+    @Override
     public ForkJoinPool commonPool() {
         return threads.owner.commonPool();
     }

@@ -38,6 +38,8 @@ public interface ThreadOwner {
 
     int processors();
 
+    boolean hasChosenProcessors();
+
     ForkJoinPool commonPool();
 
     ScheduledThreadPoolExecutor delayer();

@@ -9,6 +9,11 @@ import java.util.concurrent.ForkJoinPool;
 
 /** Gives each process its own common pool, and replaces the values that the JDK derives from the JVM's common pool. */
 public final class CommonPoolHooks {
+    private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
+
+    /** A computer with four processors has this many workers. With the one worker of a usual machine, asynchronous tasks would never race. */
+    private static final int ASYNC_WORKERS = 3;
+
     private static final String MAXIMUM_SPARES = "java.util.concurrent.ForkJoinPool.common.maximumSpares";
     private static final int DEFAULT_MAXIMUM_SPARES = 256;
     private static final MethodHandle NEW_COMMON_POOL = Privileged.constructor(ForkJoinPool.class, byte.class);
@@ -59,8 +64,12 @@ public final class CommonPoolHooks {
             return real;
         }
         ForkJoinPool pool = guest.commonPool();
+        long parallelism = Guest.UNSAFE.objectFieldOffset(ForkJoinPool.class, "parallelism");
         // Asynchronous tasks need workers even if the parallelism is configured as zero.
-        Guest.UNSAFE.compareAndSetInt(pool, Guest.UNSAFE.objectFieldOffset(ForkJoinPool.class, "parallelism"), 0, 2);
+        Guest.UNSAFE.compareAndSetInt(pool, parallelism, 0, 2);
+        if (!guest.hasChosenProcessors() && System.getProperty(PARALLELISM) == null) {
+            Guest.UNSAFE.compareAndSetInt(pool, parallelism, 1, ASYNC_WORKERS);
+        }
         return pool;
     }
 
