@@ -2,6 +2,7 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.classes.ClassShape;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +37,7 @@ public final class Stacks {
     public static StackTraceElement[] of(Throwable thrown) {
         return Guest.of(Thread.currentThread()) instanceof SimThread current
                 ? of(current, thrown)
-                : plain(thrown.getStackTrace());
+                : withoutReferences(plain(thrown.getStackTrace()));
     }
 
     public static StackTraceElement[] ofCurrentThread() {
@@ -106,7 +107,13 @@ public final class Stacks {
         } finally {
             current.inside = wasInside;
         }
-        return plain(stack);
+        return withoutReferences(plain(stack));
+    }
+
+    private static StackTraceElement[] withoutReferences(StackTraceElement[] stack) {
+        return Arrays.stream(stack)
+                .filter(frame -> !Frames.isOfMethodReference(frame))
+                .toArray(StackTraceElement[]::new);
     }
 
     /** Returns the innermost line of the program in an exception's stack trace, or else its innermost line. */

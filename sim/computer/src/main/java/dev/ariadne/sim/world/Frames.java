@@ -1,5 +1,6 @@
 package dev.ariadne.sim.world;
 
+import dev.ariadne.sim.hook.classes.ClassShape;
 import dev.ariadne.sim.library.TestLibraries;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ public final class Frames {
     /** Matches the simulator and the checker, but not their own tests, which are in the same packages. */
     private static final Pattern ARIADNE = Pattern.compile("dev\\.ariadne\\.(?:sim|checker)\\.(?!.*Test(?:\\$|$)).*");
 
+    private static final Pattern METHOD_REFERENCE = Pattern.compile(Pattern.quote(ClassShape.REFERENCE) + "\\p{L}");
+
     private Frames() {}
 
     /** Returns whether an exception has the named class or a subclass, which need not be on the class path. */
@@ -42,9 +45,15 @@ public final class Frames {
                         .anyMatch(frame.getClassName()::startsWith);
     }
 
+    /** The agent turns some method references into lambdas. A plain JVM has no such frame, so it must not affect the place or the ID of a finding. */
+    public static boolean isOfMethodReference(StackTraceElement frame) {
+        return METHOD_REFERENCE.matcher(frame.getMethodName()).lookingAt();
+    }
+
     public static boolean isOfUser(StackTraceElement frame) {
         String module = Objects.requireNonNullElse(frame.getModuleName(), "");
         return !isOfTool(frame)
+                && !isOfMethodReference(frame)
                 && JDK.stream()
                         .noneMatch(prefix -> module.startsWith(prefix)
                                 || frame.getClassName().startsWith(prefix));

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
+import static dev.ariadne.sim.hook.classes.ClassShape.REFERENCE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,8 +18,6 @@ import org.objectweb.asm.Type;
  * from a generated class, which has no sites.
  */
 final class MethodReferences extends ClassVisitor {
-    private static final String PREFIX = "lambda$reference$";
-
     private static final Pattern MUTABLE_TYPES = Pattern.compile(
             "java/(util(/concurrent(/\\w+)?|/regex|/zip|/random)?|text|security|nio(/charset)?)/(?!Optional|UUID|Comparator|TimeUnit|Pattern)\\w+"
                     + "|javax/crypto/\\w+|java/lang/(StringBuilder|StringBuffer|Appendable)");
@@ -35,7 +35,7 @@ final class MethodReferences extends ClassVisitor {
 
     /** Returns whether this class has generated a method. */
     static boolean isGenerated(String method) {
-        return method.startsWith(PREFIX) && Character.isLetter(method.charAt(PREFIX.length()));
+        return method.startsWith(REFERENCE) && Character.isLetter(method.charAt(REFERENCE.length()));
     }
 
     @Override
@@ -97,7 +97,7 @@ final class MethodReferences extends ClassVisitor {
         Handle own = new Handle(
                 Opcodes.H_INVOKESTATIC,
                 context.name(),
-                PREFIX + called.getName() + "$" + lambdas.size(),
+                REFERENCE + called.getName() + "$" + lambdas.size(),
                 CallRewriter.withReceiver(receiver, called.getDesc()),
                 isInterface);
         lambdas.add(new Lambda(own, called, line));

@@ -13,6 +13,9 @@ public final class ClassShape {
     /** Prefix of the names of generated members. */
     public static final String GENERATED = "$ariadne$";
 
+    /** Prefix of the lambdas that replace method references. A letter follows it, whereas the compiler's own lambdas continue with a number. */
+    public static final String REFERENCE = "lambda$reference$";
+
     /** Static field that says whether the class is initialized; see {@link InitHooks#isReady}. */
     public static final String STATE = GENERATED + "state";
 
