@@ -51,9 +51,10 @@ class ExperimentsTest {
     }
 
     @Test
-    void scripted_fault_is_listed_and_its_effect_is_confirmed() {
+    void scripted_fault_is_listed_with_the_state_that_it_has_lost() {
         assertThat(BUGS.report("scripted_kill"))
-                .containsSubsequence("crash (kill -9) of ids (scripted)", "Likely cause", line("counter"), "confirmed");
+                .containsSubsequence(
+                        "crash (kill -9) of ids (scripted)", "passes if Ariadne keeps NEXT", line("counter"));
     }
 
     @Test

@@ -63,7 +63,7 @@ final class PlantedBugs {
     }
 
     @SimTest(seeds = 50)
-    void look_at_a_field_and_write_it_without_places_to_go_on(Sim sim) {
+    void look_at_a_field_and_write_it_with_default_settings(Sim sim) {
         play(sim, () -> Seats.main("fields"));
     }
 

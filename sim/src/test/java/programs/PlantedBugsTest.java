@@ -28,7 +28,7 @@ class PlantedBugsTest {
         "wait_in_an_if, wait_in_a_while_and_notify_all, java.lang.IllegalStateException: ",
         "notify_of_the_wrong_one, wait_in_a_while_and_notify_all, all threads are blocked",
         "look_and_put, put_if_absent, two passengers on one seat",
-        "look_at_a_field_and_write_it, look_at_a_field_and_write_it_without_places_to_go_on, two passengers on one seat",
+        "look_at_a_field_and_write_it, put_if_absent, two passengers on one seat",
         "order_of_identity_hashes, order_of_a_linked_map, in order"
     })
     void some_seed_finds_the_bug_and_its_replay_is_identical(String wrong, String right, String told) {
@@ -44,6 +44,14 @@ class PlantedBugsTest {
                 .isEqualTo(first.replaceFirst("\nSeeds: .*", "").replaceFirst("(?s)\nFindings:.*", ""));
         assertThat(first).containsPattern("hash [0-9a-f]{16}\n").doesNotContain("not deterministic");
         assertThat(BUGS.failures(right)).isEmpty();
+    }
+
+    @Test
+    void race_on_a_field_is_found_only_with_switches_at_fields() {
+        String test = "look_at_a_field_and_write_it_with_default_settings";
+
+        assertThat(BUGS.failures(test)).singleElement().asString().contains("two passengers on one seat");
+        assertThat(BUGS.failures(test, "dataRaces=false")).isEmpty();
     }
 
     @ParameterizedTest

@@ -82,8 +82,9 @@ class OwnCodeTest {
     }
 
     @Test
-    void cause_can_be_a_field_of_a_declared_package() {
-        assertThat(launches.report("library_changes_a_field")).containsPattern("count\\b.* CountingOutputStream.java:");
+    void lost_state_can_be_a_field_of_a_declared_package() {
+        assertThat(launches.report("library_changes_a_field"))
+                .containsPattern("CountingOutputStream.java:\\d+ last changed count");
     }
 
     @Test

@@ -59,6 +59,8 @@ final class RpcClient {
         public static void main(String[] args) throws IOException {
             try (ServerSocket listener = new ServerSocket(7000);
                     Socket socket = listener.accept()) {
+                socket.setTcpNoDelay(
+                        true); // otherwise the second part of a split number waits for a delayed acknowledgement
                 socket.getInputStream().transferTo(new DataOutputStream(socket.getOutputStream()));
             }
         }

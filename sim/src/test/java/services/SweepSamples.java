@@ -65,6 +65,7 @@ class SweepSamples {
             sim.always("the state exists", disk.list().contains("state"), () -> "the file is missing");
             return (from, message) -> {};
         });
+        sim.runFor(Duration.ofMillis(100)); // the first boot is not safe from a crash either
         sim.run(Faults.of(CRASH));
     }
 

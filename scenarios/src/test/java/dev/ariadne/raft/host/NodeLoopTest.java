@@ -197,12 +197,14 @@ class NodeLoopTest {
     @Test
     void results_of_one_job_class_do_not_wait_for_jobs_of_another() {
         ThreadWorkers workers = new ThreadWorkers(loop);
+        CountDownLatch busy = new CountDownLatch(1);
         CountDownLatch first = new CountDownLatch(1);
         CountDownLatch answered = new CountDownLatch(1);
         Consumer<Object> jobs = workers.start(
                 "worker",
                 (batch, answers) -> {
                     if (batch.contains("first")) {
+                        busy.countDown();
                         Uninterruptibles.awaitUninterruptibly(first);
                     } else if (batch.contains(1)) {
                         var unused = Uninterruptibles.awaitUninterruptibly(answered, Duration.ofSeconds(5));
@@ -216,7 +218,9 @@ class NodeLoopTest {
                     }
                 });
         loop.start(new Movable());
-        List.of("first", "a", "b", 1, 2, "c").forEach(jobs);
+        jobs.accept("first");
+        Uninterruptibles.awaitUninterruptibly(busy); // so that the worker takes the other jobs at once
+        List.of("a", "b", 1, 2, "c").forEach(jobs);
         first.countDown();
         eventually("all are answered", () -> events.contains("[c]"));
         assertThat(events).endsWith("[1, 2]", "[c]");

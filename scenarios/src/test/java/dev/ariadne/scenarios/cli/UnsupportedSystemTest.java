@@ -21,7 +21,7 @@ class UnsupportedSystemTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             -Dos.name=AIX               | fuzz zookeeper --seeds 4  | 0 | cannot simulate machines on AIX
-            -Dos.name=AIX               | replay zookeeper --seed 1 | 3 | cannot simulate machines on AIX
+            -Dos.name=AIX               | replay zookeeper --seed 1 | 2 | cannot simulate machines on AIX
             -XX:+DisableAttachMechanism | fuzz zookeeper --seeds 4  | 0 | cannot attach an agent to this JVM
             """)
     void command_ends_with_one_sentence(String option, String arguments, int planLines, String reason)
