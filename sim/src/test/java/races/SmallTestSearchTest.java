@@ -51,6 +51,12 @@ class SmallTestSearchTest {
         assertThat(SAMPLES.report(test)).contains("Race on ", "confirmed: ");
     }
 
+    @ParameterizedTest
+    @CsvSource({"philosophers, second fork", "escapeFromConstructor, escape"})
+    void hold_of_a_group_or_inside_a_constructor_finds_the_bug(String test, String mark) {
+        assertThat(SAMPLES.report(test)).contains(SourceLines.of(SmallTests.class, mark));
+    }
+
     @Test
     void plan_of_a_failure_replays_with_its_hash() {
         String report = SAMPLES.report("increment");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.workload.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -48,6 +51,38 @@ class SmallTests {
         CompletableFuture.allOf(CompletableFuture.runAsync(this::add), CompletableFuture.runAsync(this::add))
                 .join();
         assertThat(count).isEqualTo(2);
+    }
+
+    @Test
+    void philosophers() throws Exception {
+        List<Semaphore> forks = Stream.generate(() -> new Semaphore(1)).limit(7).toList();
+        Concurrently.run(IntStream.range(0, forks.size())
+                .<Task>mapToObj(seat -> () -> dine(forks.get(seat), forks.get((seat + 1) % forks.size())))
+                .toArray(Task[]::new));
+    }
+
+    private static void dine(Semaphore first, Semaphore second) throws InterruptedException {
+        first.acquire();
+        second.acquire(); // cause: second fork
+        first.release();
+        second.release();
+    }
+
+    private static final class Listener {
+        private final String name;
+
+        Listener(List<Listener> all) {
+            all.add(this);
+            name = String.valueOf(1); // cause: escape
+        }
+    }
+
+    @Test
+    void escapeFromConstructor() throws Exception {
+        List<Listener> all = new CopyOnWriteArrayList<>();
+        Concurrently.run(
+                () -> assertThat(new Listener(all)).isIn(all),
+                () -> all.forEach(listener -> assertThat(listener.name).isNotNull()));
     }
 
     @Test

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +28,21 @@ public final class Alternatives {
 
     private static final int PASSES_MAX = 64;
 
+    /** The search soon reaches the holds of fewer threads one at a time. */
+    private static final int GROUP_MIN = 3;
+
+    /** The holds of a group last one {@link #HOLD} longer for every this many threads, so that all of them can arrive. */
+    private static final int THREADS_PER_HOLD = 10;
+
     /** The target of the calls on all locks, executors and futures, because each of them can block a call on another object. */
     public static final Object BLOCKING = new Object();
 
     /**
+     * @param changes one switch, or the holds of a group of threads
      * @param isRace whether the switch is a hold that reverses two conflicting steps
      * @param repetition how often the thread had just passed the same site
      */
-    public record Alternative(Switch change, boolean isRace, int repetition) {}
+    public record Alternative(List<Switch> changes, boolean isRace, int repetition) {}
 
     private static final class Step {
         final Switch change;
@@ -101,6 +110,9 @@ public final class Alternatives {
                 site.passesOfThread - 1);
         // The first hold can reveal conflicts that this run lacks, for example by letting a pool take a task.
         step.isContested = isContested && !hasSwitch;
+        // A constructor may have published its object. The reads of final fields are invisible, so any thread may
+        // conflict.
+        step.isRace = target == null && code.isAccess() && code.kind() == CodeSite.Kind.WRITE;
         if (!wasHeld) {
             steps.add(step);
         }
@@ -150,11 +162,37 @@ public final class Alternatives {
         signature += site == null ? 0 : Mixer.mix(site.key + site.passes + site.waits);
     }
 
-    /** Returns the alternatives in the order of the run. */
+    /** Returns the holds of groups, followed by the single switches in the order of the run. */
     public List<Alternative> list() {
-        return steps.stream()
+        Stream<Alternative> single = steps.stream()
                 .filter(step -> step.isRace || step.isContested)
-                .map(step -> new Alternative(step.change, step.isRace, step.repetition))
+                .map(step -> new Alternative(List.of(step.change), step.isRace, step.repetition));
+        return Stream.concat(hasSwitch ? Stream.empty() : groups(), single).toList();
+    }
+
+    /** Some bugs need a switch in every thread that runs the same code, as the deadlock of the dining philosophers does. */
+    private Stream<Alternative> groups() {
+        Map<String, List<Step>> bySite = new LinkedHashMap<>();
+        for (Step step : steps) {
+            if (step.change.nanos() > 0) {
+                bySite.computeIfAbsent(step.change.machine() + " " + step.change.site(), any -> new ArrayList<>())
+                        .add(step);
+            }
+        }
+        return bySite.values().stream()
+                .filter(passes -> passes.stream().anyMatch(step -> step.isRace))
+                .map(this::holdEachThread)
+                .filter(holds -> holds.size() >= GROUP_MIN)
+                .map(holds -> new Alternative(holds, /* isRace= */ true, 0));
+    }
+
+    /** A held thread cannot pass the site again, so consecutive passes belong to different threads. */
+    private List<Switch> holdEachThread(List<Step> passes) {
+        long threads = passes.stream().mapToLong(step -> step.thread).distinct().count();
+        long nanos = Math.min(HOLD.toNanos() * (1 + threads / THREADS_PER_HOLD), schedule.longestHoldNanos());
+        Switch first = passes.get(0).change;
+        return LongStream.range(0, threads)
+                .mapToObj(i -> new Switch(first.machine(), first.site(), first.nth() + i, nanos))
                 .toList();
     }
 

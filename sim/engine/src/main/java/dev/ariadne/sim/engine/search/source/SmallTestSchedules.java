@@ -126,7 +126,7 @@ public final class SmallTestSchedules implements Scheduler.Source {
     private RunSpec begin(Plan plan, Candidate candidate) {
         List<TimedFault> switches = new ArrayList<>(candidate.switches);
         if (candidate.last != null) {
-            switches.add(Switches.toLine(candidate.last.change()));
+            candidate.last.changes().forEach(change -> switches.add(Switches.toLine(change)));
         }
         RunSpec run = RunSpec.replaying(Switches.withOnly(plan, switches))
                 .searchingDataRaces()
