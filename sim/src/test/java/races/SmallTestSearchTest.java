@@ -57,6 +57,12 @@ class SmallTestSearchTest {
         assertThat(SAMPLES.report(test)).contains(SourceLines.of(SmallTests.class, mark));
     }
 
+    @ParameterizedTest
+    @CsvSource({"philosophers, second fork", "synchronizedMethods, synchronized method"})
+    void deadlock_names_each_thread_with_its_line(String test, String mark) {
+        assertThat(SAMPLES.report(test)).containsPattern("Deadlock .*\n.*" + SourceLines.of(SmallTests.class, mark));
+    }
+
     @Test
     void plan_of_a_failure_replays_with_its_hash() {
         String report = SAMPLES.report("increment");

@@ -68,6 +68,23 @@ class SmallTests {
         second.release();
     }
 
+    private static final class Taxi {
+        synchronized void call(Taxi other) {
+            other.respond();
+        }
+
+        synchronized void respond() {
+            Thread.onSpinWait(); // cause: synchronized method
+        }
+    }
+
+    @Test
+    void synchronizedMethods() throws Exception {
+        Taxi one = new Taxi();
+        Taxi other = new Taxi();
+        Concurrently.run(() -> one.call(other), () -> other.call(one));
+    }
+
     private static final class Listener {
         private final String name;
 

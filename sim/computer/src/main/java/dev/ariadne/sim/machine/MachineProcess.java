@@ -462,6 +462,11 @@ final class MachineProcess extends JdkState implements Booted {
         listener.testEnded();
         machine.keep(failures.unreported());
         machine.throwUnreported();
+        throwIfStuck();
+    }
+
+    /** The caller must know that nothing outside the process will wake its threads. */
+    void throwIfStuck() {
         List<SimThread> waiting = blockedThreads();
         if (main != null && waiting.contains(main)) {
             throwIfInCycle(Duration.ZERO);

@@ -146,6 +146,11 @@ public final class Machines {
         lastProcesses().forEach(process -> process.throwIfInCycle(age));
     }
 
+    /** Throws a {@code DeadlockError} if all threads of a machine's process wait for each other. */
+    public void throwIfStuck(Machine machine) {
+        lastProcesses().filter(process -> process.machine == machine).forEach(MachineProcess::throwIfStuck);
+    }
+
     /** Ends the processes of all machines, and releases their threads. */
     public void close() {
         lastProcesses().forEach(MachineProcess::ended);

@@ -129,9 +129,10 @@ public final class TestMachine {
         return false;
     }
 
-    /** Throws a {@code DeadlockError} if a cycle of waits explains why the test has not ended within its time. */
+    /** Throws a {@code DeadlockError} if a cycle of waits, or a process whose threads are all blocked, explains why the test has not ended within its time. */
     public void throwIfDeadlocked(Duration time) {
         sim.simulator.machines().throwIfInCycle(time.dividedBy(2));
+        sim.simulator.machines().throwIfStuck(machine);
     }
 
     boolean isCaller() {

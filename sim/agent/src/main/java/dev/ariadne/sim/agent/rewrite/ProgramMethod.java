@@ -58,6 +58,9 @@ final class ProgramMethod extends CallRewriter {
     /** Emits code for an exception that leaves the method; null if there is no such code. */
     private @Nullable Runnable onException;
 
+    /** The start of the code that locks the monitor of a synchronized method, until that code has a line. */
+    private @Nullable Label entersMonitor;
+
     ProgramMethod(
             MethodVisitor next,
             ProgramClass.Context context,
@@ -136,6 +139,10 @@ final class ProgramMethod extends CallRewriter {
             call(Rules.hook("ThreadHooks.begins"), "(Ljava/lang/Thread;)V");
         }
         if (isSynchronized) {
+            if (!isJvmInitializer) {
+                entersMonitor = new Label();
+                super.visitLabel(entersMonitor);
+            }
             pushMonitor();
             if (!isJvmInitializer) {
                 points.beforeMonitor(SwitchPoints.simpleName(owner) + (isStatic ? ".class" : ""));
@@ -235,6 +242,10 @@ final class ProgramMethod extends CallRewriter {
 
     @Override
     public void visitLineNumber(int line, Label start) {
+        if (entersMonitor != null) {
+            super.visitLineNumber(line, entersMonitor); // the JVM also shows a blocked thread at the first line
+            entersMonitor = null;
+        }
         points.atLine(line);
         super.visitLineNumber(line, start);
     }
