@@ -48,7 +48,7 @@ class SourcesOfRunsTest {
     private static final Path RESULTS = Path.of("target", "sim", "SourcesOfRunsTest$Sample.test", "results.json");
 
     /** The default search, and the options that add a source to it. */
-    private static final List<String> SEARCHES = List.of("sweep=true", "guided=true", "crashAtEveryDiskCall=true");
+    private static final List<String> SEARCHES = List.of("sweep=true", "crashAtEveryDiskCall=true");
 
     @TempDir
     Path folder;

@@ -17,23 +17,9 @@ class HostSamples {
     private boolean isCompacting;
     private int interrupted;
 
-    @SimTest(seeds = 2_000)
-    void four_interrupted_compactions(Sim sim) {
-        compact(sim, 4);
-    }
-
+    /** A node compacts for 10 ms of every 500, and fails after a crash during a compaction. */
     @SimTest(seeds = 200)
     void one_interrupted_compaction(Sim sim) {
-        compact(sim, 1);
-    }
-
-    @SimTest(seeds = 200)
-    void any_number_of_interrupted_compactions(Sim sim) {
-        compact(sim, Integer.MAX_VALUE);
-    }
-
-    /** A node compacts for 10 ms of every 500, and fails after the given number of crashes during a compaction. */
-    private void compact(Sim sim, int tolerated) {
         sim.start(1, host -> {
             if (isCompacting) {
                 isCompacting = false;
@@ -49,7 +35,7 @@ class HostSamples {
                         .lasting(Duration.ofMillis(100))
                         .allAtOnce());
         sim.runFor(Duration.ofSeconds(11));
-        sim.always("data survives", interrupted < tolerated, () -> interrupted + " interrupted compactions");
+        sim.always("data survives", interrupted == 0, () -> interrupted + " interrupted compactions");
     }
 
     private void scheduleCompaction(Host host) {

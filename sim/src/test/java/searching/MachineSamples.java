@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.Random;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Ordinary programs whose failures need rare steps. */
@@ -91,19 +90,6 @@ class MachineSamples {
         sim.run(Faults.of(KILL).during(Duration.ofSeconds(4)));
     }
 
-    /** Climbs a ladder of unlikely steps, and logs each. */
-    public static final class Climber {
-        public static void main(String[] arguments) throws InterruptedException {
-            for (String step : new String[] {"suspect", "probe", "evict", "rejoin", "corrupt"}) {
-                Thread.sleep(100);
-                if (new Random().nextInt(5) > 0) {
-                    return;
-                }
-                System.out.println("INFO 12:00:01 node 7: " + step);
-            }
-        }
-    }
-
     @SimTest(seeds = 1, crashAtEveryDiskCall = true)
     void deletes_before_renaming(Sim sim) {
         replace(sim, "delete");
@@ -141,12 +127,5 @@ class MachineSamples {
         System.setProperty("searching.runs", System.getProperty("searching.runs") + "x");
         sim.client("client", () -> Thread.sleep(1));
         sim.run();
-    }
-
-    @SimTest(seeds = 400, guided = true)
-    void logs_its_progress(Sim sim) {
-        Machine server = sim.server("server", Climber.class);
-        sim.runFor(Duration.ofSeconds(1));
-        assertThat(server.log()).doesNotContain("corrupt");
     }
 }

@@ -6,21 +6,16 @@ import static searching.Launches.find;
 
 import dev.ariadne.sim.engine.search.FailureRate;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Checks guidance, the exhaustive crash test and the analyses of failures through JUnit. */
+/** Checks the sweep, the exhaustive crash test and the analyses of failures through JUnit. */
 @Tag("live")
 class SearchTest {
     private static final String HASH = "Trace: .* hash (\\w{16})";
     private static final String PLAN = "-Dsim.plan=(\\S+\\.plan)";
-    private static final String CORRECT = "any_number_of_interrupted_compactions";
 
     private final Launches hosts = new Launches(HostSamples.class);
     private final Launches machines = new Launches(MachineSamples.class);
@@ -32,71 +27,16 @@ class SearchTest {
     }
 
     @Test
-    void guidance_finds_a_bug_of_four_steps_that_as_many_seeds_miss() {
-        String method = "four_interrupted_compactions";
-        assertThat(hosts.failures(method)).isEmpty();
-        String report = hosts.report(method, "guided=true");
-        assertThat(report)
-                .contains("4 interrupted compactions", "none of them with an ordinary seed")
-                .doesNotContain("confirm a fix");
-        assertReplays(hosts, method, report);
-    }
-
-    @Test
-    void log_statements_guide_a_program_on_a_machine() {
-        String report = machines.report("logs_its_progress");
-        assertThat(report).contains("corrupt", "none of them with an ordinary seed");
-        assertReplays(machines, "logs_its_progress", report);
-    }
-
-    @Test
-    void guided_search_includes_the_sweep() {
+    void sweep_finds_a_bug_that_random_faults_miss() {
         assertThat(machines.failures("rotates_a_file", "sweep=false")).isEmpty();
-        String report =
-                machines.failures("rotates_a_file", "guided=true", "seeds=300").get(0);
+        String report = machines.failures("rotates_a_file", "seeds=300").get(0);
         assertThat(report).contains("NoSuchFileException", "when server uses its disk at MachineSamples.java");
         assertReplays(machines, "rotates_a_file", report);
     }
 
     @Test
-    void guided_batch_does_not_depend_on_the_number_of_threads() throws IOException {
-        assertThat(hosts.failures(CORRECT, "guided=true", "threads=1")).isEmpty();
-        String summary = hosts.summary(CORRECT);
-        assertThat(summary).contains("200 runs passed").containsPattern("[1-9]\\d+ continuations");
-        assertThat(hosts.failures(CORRECT, "guided=true", "threads=5")).isEmpty();
-        assertThat(hosts.summary(CORRECT)).isEqualTo(summary);
-    }
-
-    @Test
-    void corpus_carries_the_progress_of_shards_into_a_later_batch(@TempDir Path corpus) throws IOException {
-        int reached = 0;
-        for (String shard : List.of("1/2", "2/2")) {
-            assertThat(hosts.failures(CORRECT, "corpus=" + corpus, "seeds=1000", "shard=" + shard))
-                    .isEmpty();
-            reached = Math.max(reached, signals());
-        }
-        assertThat(hosts.failures(CORRECT, "guided=true", "seeds=20")).isEmpty();
-        assertThat(signals()).isLessThan(reached);
-        assertThat(hosts.failures(CORRECT, "corpus=" + corpus, "seeds=20")).isEmpty();
-        assertThat(signals()).isGreaterThanOrEqualTo(reached);
-        try (Stream<Path> files = Files.list(corpus.resolve("HostSamples." + CORRECT))) {
-            assertThat(files).hasSizeBetween(1, signals());
-        }
-    }
-
-    private int signals() throws IOException {
-        return Integer.parseInt(find("(\\d+) signals? reached", hosts.summary(CORRECT)));
-    }
-
-    @Test
-    void bad_options_are_reported_in_one_line(@TempDir Path corpus) throws IOException {
-        Path folder = Files.createDirectory(corpus.resolve("HostSamples." + CORRECT));
-        Files.writeString(folder.resolve("a.plan"), "ariadne-plan 1\nseed");
-        assertThat(hosts.report(CORRECT, "corpus=" + corpus))
-                .matches("-Dsim.corpus: .*a.plan: plan line 2: .* Fix or delete the file.");
-        assertThat(hosts.report(CORRECT, "corpus=true")).startsWith("-Dsim.corpus must name a folder");
-        assertThat(hosts.report(CORRECT, "guided=yes")).startsWith("-Dsim.guided must be true or false");
-        assertThat(hosts.report(CORRECT, "inevitable=3")).contains("a number of runs from 12");
+    void bad_option_is_reported_in_one_line() {
+        assertThat(hosts.report("one_interrupted_compaction", "inevitable=3")).contains("a number of runs from 12");
     }
 
     @Test

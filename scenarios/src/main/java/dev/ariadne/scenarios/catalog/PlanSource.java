@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.catalog;
 
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Situation;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
@@ -21,11 +20,11 @@ public interface PlanSource {
     Plan plan(long seed);
 
     /**
-     * Returns the plan, including all faults, for a run of a guided search. By default, a run that continues an earlier
-     * run keeps that run's faults and gets no new ones.
+     * Returns the plan, including all faults, for a run that {@linkplain RunSpec#continuing continues} an earlier run. By default, it keeps the
+     * earlier run's faults and gets no new ones.
      */
-    default Plan plan(RunSpec spec) {
-        return spec.branch() instanceof Branch.Fresh ? plan(spec.seed()) : spec.given();
+    default Plan continuation(RunSpec spec) {
+        return spec.given();
     }
 
     /** Returns the part of a plan whose faults the sweep may replace, or nothing if the scenario has no machines whose steps the sweep can see. */

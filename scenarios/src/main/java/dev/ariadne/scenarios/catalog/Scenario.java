@@ -7,7 +7,6 @@ import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.workload.ChangeMix;
 import dev.ariadne.scenarios.workload.OperationMix;
 import dev.ariadne.scenarios.workload.OperatorMix;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.FaultMix;
@@ -148,12 +147,10 @@ public enum Scenario implements PlanSource {
     }
 
     @Override
-    public Plan plan(RunSpec spec) {
+    public Plan continuation(RunSpec spec) {
         Plan given = spec.given();
-        return spec.branch() instanceof Branch.Fresh
-                ? plan(given.seed())
-                : spec.completedWith(plan(given.seed(), Knobs.fromText(given.knobs()), spec.faultSeed())
-                        .faults());
+        return spec.completedWith(plan(given.seed(), Knobs.fromText(given.knobs()), spec.faultSeed())
+                .faults());
     }
 
     /** @param faultSeed determines the faults that do not belong to particular operations */

@@ -7,7 +7,6 @@ import dev.ariadne.scenarios.workload.OperationMix;
 import dev.ariadne.scenarios.workload.PlannedOperation;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.linux.Linux;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.FaultMix;
@@ -78,11 +77,9 @@ public record Etcd(boolean serializableReads) implements PlanSource {
     }
 
     @Override
-    public Plan plan(RunSpec spec) {
+    public Plan continuation(RunSpec spec) {
         Plan given = spec.given();
-        return spec.branch() instanceof Branch.Fresh
-                ? plan(given.seed())
-                : spec.completedWith(faults(spec.faultSeed(), EtcdSettings.fromText(given.knobs())));
+        return spec.completedWith(faults(spec.faultSeed(), EtcdSettings.fromText(given.knobs())));
     }
 
     /** Generates faults less often than for our own store, because etcd's election timeout is longer. */

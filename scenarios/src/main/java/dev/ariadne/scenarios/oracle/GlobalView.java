@@ -57,9 +57,7 @@ final class GlobalView {
 
     /** Counts one occurrence of a situation. */
     void met(Situation situation) {
-        if (met.merge(situation, 1L, Long::sum) == 1 && cluster != null) {
-            cluster.world().trace().signal(cluster.world().now(), situation.text());
-        }
+        met.merge(situation, 1L, Long::sum);
     }
 
     /** Counts one occurrence of a situation if {@code holds} is true. */

@@ -4,11 +4,11 @@ import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.zookeeper.PlannedCall.Kind;
 import dev.ariadne.sim.disk.DiskModel;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.FaultMix;
+import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -57,6 +56,22 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
     private static final List<FaultKind> KINDS = Stream.of(FaultKind.values())
             .filter(kind -> !kind.damages() && kind.compareTo(FaultKind.HANG) <= 0)
             .toList();
+
+    /** The kinds that the sweep tries at each step. */
+    private static final List<FaultKind> SWEPT = List.of(
+            FaultKind.CRASH,
+            FaultKind.POWER_LOSS,
+            FaultKind.PAUSE,
+            FaultKind.PARTITION,
+            FaultKind.RESET,
+            FaultKind.SYNC_FAILURE,
+            FaultKind.WRITE_FAILURE,
+            FaultKind.LATE_DELIVERY);
+
+    /** The length of the sweep's fault window. The clients of every seed are busy for longer. */
+    private static final long SWEEP_WINDOW_NANOS = 15_000_000_000L;
+
+    private static final long SWEEP_OUTAGE_NANOS = 8_000_000_000L;
 
     /**
      * One in this many seeds has failing syncs. A known ZooKeeper bug makes such seeds fail early, so they find no
@@ -100,8 +115,17 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
     @Override
     public Plan plan(long seed) {
         EnsembleSettings settings = settings(seed);
-        List<Integer> servers =
-                IntStream.rangeClosed(1, settings.servers()).boxed().toList();
+        return new Plan(NAME, seed, knobs(settings), faults(seed, settings, seed), calls(seed, settings));
+    }
+
+    @Override
+    public Plan continuation(RunSpec spec) {
+        EnsembleSettings settings = EnsembleSettings.fromText(spec.given().knobs());
+        return spec.completedWith(faults(spec.seed(), settings, spec.faultSeed()));
+    }
+
+    /** Generates faults from {@code faultSeed}. Their kinds and rates depend on {@code seed}, so a continuation keeps them. */
+    private static List<TimedFault> faults(long seed, EnsembleSettings settings, long faultSeed) {
         boolean spared = Draws.of(seed, "syncs").nextInt(SYNCS_FAIL_ONE_IN) > 0;
         FaultLimits limits = new FaultLimits(
                 KINDS.stream()
@@ -114,35 +138,21 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
                 20_000_000_000L,
                 10_000,
                 List.of(LEADER));
-        List<TimedFault> faults = FaultMix.draw(seed, servers, limits.focused(seed)).stream()
+        return FaultMix.draw(faultSeed, servers(settings), limits.focused(seed)).stream()
                 .map(timed -> new TimedFault(settings.begin() + timed.at(), timed.fault()))
                 .toList();
-        return new Plan(NAME, seed, knobs(settings), faults, calls(seed, settings, PAUSE_NANOS, PAUSE_OCTAVES));
-    }
-
-    /** Returns the plan for a run of a guided search, which uses {@linkplain ShortPlans short plans}. */
-    @Override
-    public Plan plan(RunSpec spec) {
-        long seed = spec.seed();
-        if (spec.branch() instanceof Branch.Fresh) {
-            EnsembleSettings settings = ShortPlans.settings(seed, version, CALM_MILLIS, known);
-            List<TimedOperation> calls = calls(seed, settings, ShortPlans.PAUSE_NANOS, ShortPlans.PAUSE_OCTAVES);
-            return new Plan(NAME, seed, knobs(settings), ShortPlans.faults(seed, settings, KINDS), calls);
-        }
-        // The plan may come from a corpus that was made with other options.
-        SortedMap<String, String> knobs = new TreeMap<>(spec.given().knobs());
-        knobs.remove("known");
-        SortedMap<String, String> own = settings(seed).toText();
-        own.keySet().retainAll(List.of("version", "known"));
-        knobs.putAll(own);
-        EnsembleSettings settings = EnsembleSettings.fromText(knobs);
-        return spec.completedWith(ShortPlans.faults(spec.faultSeed(), settings, KINDS))
-                .withKnobs(knobs);
     }
 
     @Override
     public Optional<FaultHistory.Window> window(Plan plan) {
-        return Optional.of(ShortPlans.window(EnsembleSettings.fromText(plan.knobs())));
+        EnsembleSettings settings = EnsembleSettings.fromText(plan.knobs());
+        FaultSpace space = FaultSpace.ofServers(
+                SWEPT, servers(settings), settings.servers() + 1, SWEEP_WINDOW_NANOS, SWEEP_OUTAGE_NANOS);
+        return Optional.of(new FaultHistory.Window(settings.begin(), space));
+    }
+
+    private static List<Integer> servers(EnsembleSettings settings) {
+        return IntStream.rangeClosed(1, settings.servers()).boxed().toList();
     }
 
     private static SortedMap<String, String> knobs(EnsembleSettings settings) {
@@ -167,13 +177,13 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
     }
 
     /**
-     * Generates the clients' calls. Each client's mean pause is {@code pauseNanos} times 2^n, where n is a random
-     * number below {@code octaves}.
+     * Generates the clients' calls. Each client's mean pause is {@link #PAUSE_NANOS} times 2^n, where n is a random
+     * number below {@link #PAUSE_OCTAVES}.
      */
-    private static List<TimedOperation> calls(long seed, EnsembleSettings settings, long pauseNanos, int octaves) {
+    private static List<TimedOperation> calls(long seed, EnsembleSettings settings) {
         Draws shape = Draws.of(seed, "zookeeper.calls");
         int nodes = 1 + shape.nextInt(4);
-        long pause = pauseNanos << shape.nextInt(octaves);
+        long pause = PAUSE_NANOS << shape.nextInt(PAUSE_OCTAVES);
         List<TimedOperation> calls = new ArrayList<>();
         for (int client = 0; client < settings.clients(); client++) {
             Draws draws = Draws.of(seed, "zookeeper.calls", client);

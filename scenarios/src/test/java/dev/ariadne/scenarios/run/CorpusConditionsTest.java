@@ -51,7 +51,6 @@ class CorpusConditionsTest {
         ScenarioRunner runner = new ScenarioRunner(
                 Scenario.SWARM,
                 List.of("swarm"),
-                false,
                 new OutputFolder("swarm", folder, folder),
                 new PrintWriter(Writer.nullWriter()),
                 Duration.ofMinutes(3));

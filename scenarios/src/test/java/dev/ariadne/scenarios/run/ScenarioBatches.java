@@ -118,7 +118,7 @@ final class ScenarioBatches {
     }
 
     private static boolean selectsOtherRuns(Options options) {
-        return options.isReplay() || options.get(SimOption.SEEDS).isPresent() || options.isGuided(false);
+        return options.isReplay() || options.get(SimOption.SEEDS).isPresent();
     }
 
     private Stream<DynamicTest> of(
@@ -128,7 +128,7 @@ final class ScenarioBatches {
         if (selectsOtherRuns(options)) {
             return of(
                     scenario,
-                    new BatchSettings(1, selected.size(), Longs.asList(regressions), false, false, false, false),
+                    new BatchSettings(1, selected.size(), Longs.asList(regressions), false, false, false),
                     planTests);
         }
         // A batch takes particular seeds as its regression seeds. Its range of one seed is among them, and so adds no
@@ -138,7 +138,7 @@ final class ScenarioBatches {
                 .toList();
         return of(
                 scenario,
-                new BatchSettings(seeds.get(0), 1, seeds, false, false, false, false),
+                new BatchSettings(seeds.get(0), 1, seeds, false, false, false),
                 planTests,
                 runner -> conditions.recording(runner, corpus.entriesOf(scenario)));
     }
@@ -161,7 +161,6 @@ final class ScenarioBatches {
         ScenarioRunner runner = new ScenarioRunner(
                 scenario,
                 List.of(name),
-                options.isGuided(false),
                 new OutputFolder(name, TARGET.resolve("failures").resolve(name), TOP),
                 new PrintWriter(System.out, true, Charset.defaultCharset()),
                 Duration.ofMinutes(3));

@@ -44,9 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code -Dsim.writes=com.acme.Pool.active} or {@code 'Cache.entries[key-17]'} lists the writes of a field or a map entry during a replay.
  *   <li>{@code -Dsim.without=2} or {@code -Dsim.beside=18} adds a second run to a replay's page: one without that fault, or another seed or plan.
  *   <li>{@code -Dsim.stats} prints statistics, {@code -Dsim.hashes=DIR} saves the hash of each run, and {@code -Dsim.results=DIR} saves the result of a shard.
- *   <li>{@code -Dsim.sweep}, {@code -Dsim.guided} and {@code -Dsim.crashAtEveryDiskCall}, optionally with {@code =false}, replace the attributes with those names.
- *   <li>{@code -Dsim.corpus=DIR} turns guidance on, and uses this folder to keep plans for later batches. It keeps the plans that reached
- *       a check, a log statement or a code site.
+ *   <li>{@code -Dsim.sweep} and {@code -Dsim.crashAtEveryDiskCall}, optionally with {@code =false}, replace the attributes with those names.
  *   <li>{@code -Dsim.inevitable} estimates when a failure became inevitable, and adds that to the report. This costs up to 160 runs, or the given
  *       number.
  *   <li>{@code -Dsim.threads=2} limits the number of concurrent runs.
@@ -104,12 +102,6 @@ public @interface SimTest {
      * those runs have no fault, so turn this off for a test that needs a fault in every run.
      */
     boolean sweep() default true;
-
-    /**
-     * Whether to use guided search. Up to half of the runs then continue an earlier run from the point at which it reached a rare {@code sometimes}
-     * check, log statement or code site. This finds bugs that need several unlikely events. With guided search, {@link #seeds} is the number of runs.
-     */
-    boolean guided() default false;
 
     /**
      * Whether to replace the generated faults with an exhaustive crash test. Each seed first runs without faults. It is then repeated for each disk

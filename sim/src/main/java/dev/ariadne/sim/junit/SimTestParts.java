@@ -97,7 +97,6 @@ final class SimTestParts {
                                 all.readSeeds(declared.regressionsFile()).stream())
                         .toList(),
                 declared.sweep(),
-                declared.guided(),
                 declared.crashAtEveryDiskCall(),
                 declared.reachAll());
         Stream<TestPart> parts = all.list(settings, List.of(declared.plans()))

@@ -15,10 +15,8 @@ import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.run.Runner;
-import dev.ariadne.sim.engine.search.source.Corpus;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Shard;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.text.Abbreviation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -124,20 +122,6 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
     private boolean sweeps;
 
     @Option(
-            names = "--guided",
-            description = "Guide the search: when a run reaches a rare situation, try further runs that continue from"
-                    + " there with different random choices. For node and zookeeper, also use the sweep, and for"
-                    + " zookeeper use short runs. --seeds is then the number of runs.")
-    private boolean guided;
-
-    @Option(
-            names = "--corpus",
-            paramLabel = "DIR",
-            description = "Implies --guided. Start from the plans that earlier guided searches saved in DIR, and update"
-                    + " the saved plans.")
-    private @Nullable Path corpus;
-
-    @Option(
             names = "--crash-at-every-disk-call",
             description =
                     "Run each seed without faults, and then again for each disk call of that run, with one kill"
@@ -169,12 +153,6 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
                 !sweeps || chosen.window(chosen.plan(range.from)).isPresent(),
                 "--sweep applies only to the scenarios node and zookeeper");
         Options options = batches.options();
-        Corpus saved = Corpus.of(options, chosen.text());
-        for (Plan plan : saved == null ? List.<Plan>of() : saved.read()) {
-            Arguments.require(
-                    plan.scenario().equals(chosen.text()),
-                    "--corpus: the folder of " + chosen.text() + " has a plan of " + plan.scenario() + "; remove it");
-        }
         Runner runner = batches.runner(chosen, choice.words(range.scenario));
         SeedBatch batch = new SeedBatch(runner, options, new BatchSettings(range.from, seeds));
         PrintWriter out = out();
@@ -194,7 +172,7 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             totals.printTables(out);
         }
         totals.print(out, chosen.text(), summary.seconds(), totals.missing(chosen));
-        Stream.concat(summary.strategy().stream(), summary.sweepLines().stream())
+        Stream.concat(summary.crashSummary().stream(), summary.sweepLines().stream())
                 .forEach(line -> out.println(Character.toLowerCase(line.charAt(0)) + line.substring(1)));
         batch.coveragePage().ifPresent(page -> out.println("coverage: " + page));
         summary.findingLines().forEach(out::println);

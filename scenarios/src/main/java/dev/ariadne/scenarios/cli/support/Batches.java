@@ -45,13 +45,7 @@ public final class Batches {
     public Runner runner(PlanSource scenario, List<String> words) {
         OutputFolder folder = new OutputFolder(
                 words.get(0), failures().resolve(words.get(0)), Path.of("").toAbsolutePath());
-        return new ScenarioRunner(
-                scenario,
-                words,
-                options().isGuided(false),
-                folder,
-                command.commandLine().getErr(),
-                Options.UNLIMITED);
+        return new ScenarioRunner(scenario, words, folder, command.commandLine().getErr(), Options.UNLIMITED);
     }
 
     private static Path failures() {

@@ -189,13 +189,6 @@ public enum SimOption {
             "false",
             "With `false`, no run has [variations](what-is-simulated.md#variations). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#varied-runs) to `fast`, `faults` and `requests`."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
-    GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search-reference.md#guided-search) on."),
-    CORPUS(
-            "sim.corpus",
-            PATH,
-            SIM_TEST,
-            "DIR",
-            "Keeps the [corpus](search-reference.md#guided-search) of the guided search in this folder."),
     CRASH_AT_EVERY_DISK_CALL(
             "sim.crashAtEveryDiskCall",
             FLAG,

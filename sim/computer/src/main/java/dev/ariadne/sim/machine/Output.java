@@ -4,7 +4,6 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.SimThread;
-import dev.ariadne.sim.world.Signals;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -45,10 +44,6 @@ final class Output extends OutputStream {
                                 host.id(),
                                 0,
                                 ClassPath.withStableNames(text, classPath));
-                Signals signals = host.trace().signals();
-                if (signals != null) {
-                    signals.logged(host.worldNow(), text);
-                }
                 reader.accept(text);
             });
         } else if (b != '\r') {

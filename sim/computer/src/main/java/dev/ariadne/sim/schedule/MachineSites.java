@@ -91,9 +91,9 @@ public final class MachineSites {
         return !(startsPromptly && kind == CodeSite.Kind.BIND && step.passes == 1);
     }
 
-    /** Returns whether the search or a fault uses the variants of {@link #withCallers}. Finding the callers takes a stack walk. */
+    /** Returns whether a fault of a saved plan uses the variants of {@link #withCallers}. Finding the callers takes a stack walk. */
     public boolean needsCallers() {
-        return hasPendingVariant || schedule.isSearched();
+        return hasPendingVariant;
     }
 
     /** Returns the variant of a site for one chain of callers, given as a hash. The variant's name ends with a tilde and that hash. */
@@ -103,7 +103,7 @@ public final class MachineSites {
     }
 
     private Site create(CodeSite code, String name) {
-        Site site = new Site(machine, code, name, schedule.isOwn(code.frame().getClassName()), schedule.now());
+        Site site = new Site(machine, code, name, schedule.isOwn(code.frame().getClassName()));
         site.pending = pending.isEmpty() ? null : pending.get(name);
         reached.add(site);
         return site;

@@ -375,13 +375,7 @@ public final class Schedule {
                 .flatMap(sites -> sites.reached().stream())
                 .filter(site -> site.passes > 0 && !site.code.isStep() && !site.code.isAccess())
                 .map(site -> new SiteCoverage(
-                        site.machine,
-                        site.name,
-                        site.use,
-                        site.code.called(),
-                        site.passes,
-                        site.firstNanos,
-                        site.isOwn))
+                        site.machine, site.name, site.use, site.code.called(), site.passes, site.isOwn))
                 .toList();
     }
 
@@ -399,11 +393,6 @@ public final class Schedule {
         int first = className.indexOf('.');
         int second = className.indexOf('.', first + 1);
         ownPackages.add(className.substring(0, 1 + (second < 0 ? first : second)));
-    }
-
-    /** Returns whether a guided search reads the coverage of this run. */
-    boolean isSearched() {
-        return world.trace().signals() != null;
     }
 
     /** Treats the classes whose names begin with the prefix like the test's own code. Sites that a machine has already reached do not change. */

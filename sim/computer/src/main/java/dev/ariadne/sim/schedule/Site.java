@@ -12,7 +12,6 @@ public final class Site {
     final CodeSite code;
     final String name;
     final boolean isOwn;
-    final long firstNanos;
 
     /** A copy of a value from {@link #code}, because reading it there would cost a cache miss at every pass. */
     private final boolean readsSharedState;
@@ -64,9 +63,8 @@ public final class Site {
 
     int passesOfThread;
 
-    Site(int machine, CodeSite code, String name, boolean isOwn, long firstNanos) {
+    Site(int machine, CodeSite code, String name, boolean isOwn) {
         this.name = name;
-        this.firstNanos = firstNanos;
         this.machine = machine;
         this.code = code;
         this.isOwn = isOwn;

@@ -47,7 +47,6 @@ public final class Trace {
     private int checkpointCount;
     private long hash;
     private long records;
-    private @Nullable Signals signals;
     private @Nullable HoldProbe probe;
     private Probes probes = Probes.NONE;
     private int omittedScriptedFault;
@@ -117,13 +116,6 @@ public final class Trace {
     public static Trace excerpt(int every, long from, long to, boolean isDetailed, Consumer<String> sink) {
         checkArgument(every > 0 && from <= to, "records from %s to %s, checkpoints every %s", from, to, every);
         return new Trace(sink, null, from - 1, to - 1, every, isDetailed);
-    }
-
-    /** Makes the run record the {@link Signals} that it reaches, and returns this trace. The hash does not change. */
-    @Internal
-    public Trace withSignals() {
-        signals = new Signals();
-        return this;
     }
 
     /** Makes the run record its programs' timeouts, and returns this trace. The hash does not change. */
@@ -226,19 +218,9 @@ public final class Trace {
                 : Arrays.copyOf(recordHashes, (int) Math.min(records, recordHashes.length));
     }
 
-    /** Returns the signals that the run has reached, or null if the trace does not keep signals. */
+    /** Does nothing. Delete this method together with its calls in {@code Nemesis}. */
     @Internal
-    public @Nullable Signals signals() {
-        return signals;
-    }
-
-    /** Records that the run has reached the named signal, if the trace {@linkplain #withSignals keeps signals}. */
-    @Internal
-    public void signal(long time, String name) {
-        if (signals != null) {
-            signals.reach(time, name);
-        }
-    }
+    public void signal(long time, String name) {}
 
     /** Returns whether the current record goes to a sink or a chronicle. If it does not, the caller need not build the record's text. */
     public boolean isTold() {

@@ -58,7 +58,7 @@ class OmissionsTest {
         SeedBatch batch = new SeedBatch(
                 runner,
                 options,
-                new BatchSettings(1, 50, List.of(), true, false, false, false),
+                new BatchSettings(1, 50, List.of(), true, false, false),
                 Acceptance.ofSearch(runner, options),
                 new SearchTime(new Deadline(() -> isUp.get() ? 100 : 0, Duration.ofNanos(100))));
         String summary = String.join("\n", batch.summary().whole());

@@ -3,7 +3,6 @@ package dev.ariadne.sim.check;
 import dev.ariadne.sim.process.NameCounts;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +16,10 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Checks {
     private final Alarms alarms;
-    private final Consumer<String> onSometimes;
     private final NameCounts reached = new NameCounts();
 
-    /** @param onSometimes receives the name of a {@link #sometimes} check whenever its condition is true */
-    public Checks(Alarms alarms, Consumer<String> onSometimes) {
+    public Checks(Alarms alarms) {
         this.alarms = alarms;
-        this.onSometimes = onSometimes;
     }
 
     public Alarms alarms() {
@@ -48,9 +44,6 @@ public final class Checks {
     /** Records a condition that should be true at some call in some run. */
     public void sometimes(String name, boolean condition) {
         reached.count(name, condition);
-        if (condition) {
-            onSometimes.accept(name);
-        }
     }
 
     /** Ignores later violations whose name or detail contains the given text. */

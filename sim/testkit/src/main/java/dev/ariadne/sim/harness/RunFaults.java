@@ -16,7 +16,6 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.world.EventKind;
-import dev.ariadne.sim.world.Signals;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -245,10 +244,6 @@ final class RunFaults {
         world.trace().record(world.now(), EventKind.HEAL, 0, 0, 0, "all faults end");
         faults.run();
         sim.simulator.buggify().stop(world.now());
-        Signals signals = world.trace().signals();
-        if (signals != null) {
-            signals.faultsEnd(world.now());
-        }
     }
 
     boolean isHealed() {

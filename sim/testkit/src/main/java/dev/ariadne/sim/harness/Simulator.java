@@ -40,14 +40,12 @@ import dev.ariadne.sim.observe.HistoryLog;
 import dev.ariadne.sim.process.Buggify;
 import dev.ariadne.sim.process.Supervisor;
 import dev.ariadne.sim.schedule.Schedule;
-import dev.ariadne.sim.schedule.SiteCoverage;
 import dev.ariadne.sim.workload.checks.SuccessRate;
 import dev.ariadne.sim.workload.checks.Symptoms.Symptom;
 import dev.ariadne.sim.workload.load.EffectsReference;
 import dev.ariadne.sim.workload.load.Reference;
 import dev.ariadne.sim.workload.load.RunEffects;
 import dev.ariadne.sim.workload.load.Turns;
-import dev.ariadne.sim.world.Signals;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variations;
 import dev.ariadne.sim.world.World;
@@ -55,7 +53,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -148,7 +145,7 @@ public final class Simulator {
         world.vary(new Variations(spec.variations(), variation -> faults.saveKnob(variation.knob, "true")));
         world.samples().expectLimit(budget.events());
         alarms = new Alarms(world::now, this::hasStalled);
-        checks = new Checks(alarms, name -> trace.signal(world.now(), name));
+        checks = new Checks(alarms);
         reference = references.apply(faults);
         buggify = new Buggify(world);
         network = new SimNetwork(world);
@@ -286,12 +283,6 @@ public final class Simulator {
             findUnusableLine(world.now()).ifPresent(alarms.remarks::note);
         }
         lineScripts.unreached().forEach(alarms.remarks::note);
-        Signals signals = world.trace().signals();
-        if (signals != null) {
-            schedule.coverage().stream()
-                    .sorted(Comparator.comparingLong(SiteCoverage::firstNanos))
-                    .forEach(site -> signals.reach(site.firstNanos(), "site " + site.site()));
-        }
         HistoryLog history = HistoryLog.current();
         if (history != null && checks.violation() != null) {
             history.explainFailureAt(checks.violation().at());

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ChecksTest {
     private long now = 1_234_567_890;
-    private final Checks checks = new Checks(new Alarms(() -> now, () -> false), name -> {});
+    private final Checks checks = new Checks(new Alarms(() -> now, () -> false));
 
     @Test
     void first_failed_check_is_the_violation() {

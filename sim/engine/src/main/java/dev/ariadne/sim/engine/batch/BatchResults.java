@@ -63,9 +63,9 @@ public final class BatchResults {
     @Nullable
     RunResult warmUp;
 
-    /** The summary line of a guided search or of a crash test. */
+    /** The summary line of a crash test, or null if the batch is not a crash test. */
     @Nullable
-    String strategy;
+    String crashSummary;
 
     /** The coverage of the sweep, or null if the batch had none. */
     @Nullable
@@ -212,8 +212,8 @@ public final class BatchResults {
         return seconds;
     }
 
-    public Optional<String> strategy() {
-        return Optional.ofNullable(strategy);
+    public Optional<String> crashSummary() {
+        return Optional.ofNullable(crashSummary);
     }
 
     void cover(SweepCoverage.Report report, Shard shard) {
@@ -338,7 +338,7 @@ public final class BatchResults {
 
     /** @param seeds the ordinary seeds among the failed runs */
     String failed(List<Long> seeds, long runs) {
-        if (strategy != null) {
+        if (crashSummary != null) {
             return runs + " of " + count(statistics.runs()) + " failed, " + (seeds.isEmpty() ? "none" : seeds.size())
                     + " of them with an ordinary seed";
         }
@@ -350,6 +350,6 @@ public final class BatchResults {
     }
 
     String count(long number) {
-        return Quantities.count(number, strategy == null ? "seed" : "run");
+        return Quantities.count(number, crashSummary == null ? "seed" : "run");
     }
 }

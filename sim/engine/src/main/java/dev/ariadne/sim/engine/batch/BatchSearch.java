@@ -109,7 +109,7 @@ final class BatchSearch {
         progress.clear();
         results.seconds = progress.seconds();
         if (!runner.needsIsolation()) {
-            results.strategy = sources.finish();
+            results.crashSummary = sources.crashSummary();
             recordOmissions();
             recordCoverage();
             results.unrepeated = sources.saved.unrepeated();

@@ -53,7 +53,7 @@ public final class BatchSummary {
     List<String> whole() {
         List<String> lines = new ArrayList<>(results.coverage.lines());
         lines.addAll(results.effects.lines());
-        results.strategy().ifPresent(lines::add);
+        results.crashSummary().ifPresent(lines::add);
         lines.addAll(results.progressLines());
         lines.addAll(results.coverage.scheduleLines());
         results.races.summary().ifPresent(lines::add);
@@ -102,7 +102,7 @@ public final class BatchSummary {
     private List<String> coverage(boolean namesHandlers) {
         List<String> lines = new ArrayList<>();
         List<String> gaps = new ArrayList<>();
-        results.strategy().ifPresent(lines::add);
+        results.crashSummary().ifPresent(lines::add);
         results.obstacleLine().ifPresent(lines::add);
         SweepSummary code = results.codeCoverage;
         if (code != null) {

@@ -82,7 +82,7 @@ public final class SeedBatch {
         this.time = time;
         reports = new BatchReports(runner, options, time.deadline);
         shard = options.shard();
-        isCrashTest = Sources.isCrashTest(settings, options, test);
+        isCrashTest = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());
         printsStatistics = options.isOn(SimOption.STATS, false);
 
         hashFile = options.hashFile(test);

@@ -3,9 +3,7 @@ package dev.ariadne.sim.engine.batch;
 import dev.ariadne.sim.engine.run.Plans;
 import dev.ariadne.sim.engine.search.Sweep;
 import dev.ariadne.sim.engine.search.SweepProgress;
-import dev.ariadne.sim.engine.search.source.Corpus;
 import dev.ariadne.sim.engine.search.source.DiskCallCrashes;
-import dev.ariadne.sim.engine.search.source.GuidedSearch;
 import dev.ariadne.sim.engine.search.source.RaceRuns;
 import dev.ariadne.sim.engine.search.source.RandomFaults;
 import dev.ariadne.sim.engine.search.source.RunModifier;
@@ -17,7 +15,6 @@ import dev.ariadne.sim.engine.search.source.SweepRuns;
 import dev.ariadne.sim.engine.search.source.ThreadSchedules;
 import dev.ariadne.sim.engine.search.source.VariedRuns;
 import dev.ariadne.sim.engine.search.source.VariedRuns.Share;
-import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Shard;
@@ -25,7 +22,6 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the sources of a batch's runs from the test's settings and the options. */
@@ -44,7 +40,6 @@ final class Sources {
 
     final SmallTestSchedules smallTest = new SmallTestSchedules(/* addsSeeds= */ false);
 
-    private final @Nullable GuidedSearch guided;
     private final @Nullable DiskCallCrashes crashes;
 
     Sources(SeedBatch batch, SweepProgress resumed) {
@@ -55,9 +50,6 @@ final class Sources {
         crashes = batch.isCrashTest
                 ? new DiskCallCrashes(
                         options.name(SimOption.CRASH_AT_EVERY_DISK_CALL), seeds, batch.acceptance::acceptsFailureOf)
-                : null;
-        guided = crashes == null && options.isGuided(batch.settings.guided())
-                ? new GuidedSearch(seeds, Corpus.of(options, batch.runner.folder.test()))
                 : null;
         sweepObstacle = crashes == null ? sweepObstacle(batch) : "the crash test replaces it";
         boolean sweeps = sweepObstacle == null;
@@ -97,7 +89,6 @@ final class Sources {
                 all.add(smallTest);
             }
             all.addAll(sweeps ? List.of(sweep, threads, varied) : List.of(threads, varied));
-            Optional.ofNullable(guided).ifPresent(all::add);
         }
         runs = new RunModifier(
                 new Scheduler(all),
@@ -116,22 +107,11 @@ final class Sources {
         return sweeps && batch.runner.isUsersTest() ? Share.HALF : Share.FEW;
     }
 
-    static boolean isCrashTest(BatchSettings settings, Options options, String test) {
-        boolean crashes = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());
-        // A build may turn guidance on for all tests, including those that declare a crash test.
-        if (crashes && options.isGuided(settings.guided()) && (settings.guided() || !settings.crashAtEveryDiskCall())) {
-            throw new BadSettingException(test + ": " + options.name(SimOption.CRASH_AT_EVERY_DISK_CALL) + " excludes "
-                    + options.name(SimOption.GUIDED) + " and " + options.name(SimOption.CORPUS) + "; remove one");
-        }
-        return crashes;
-    }
-
     private static @Nullable String sweepObstacle(SeedBatch batch) {
         Options options = batch.options;
-        boolean byDefault = batch.settings.sweep() || (options.isCommandLine() && options.isGuided(false));
         if (isList(options)) {
             return "the seeds are a list";
-        } else if (!options.isOn(SimOption.SWEEP, byDefault)) {
+        } else if (!options.isOn(SimOption.SWEEP, batch.settings.sweep())) {
             return "it is turned off";
         } else if (batch.selection.seeds().size()
                         - batch.selection.regressions().size()
@@ -148,9 +128,6 @@ final class Sources {
 
     Trace newTrace() {
         Trace trace = Trace.withCheckpoints(Fingerprint.EVERY);
-        if (guided != null) {
-            trace.withSignals();
-        }
         return sweepObstacle == null ? trace.withTimeouts() : trace;
     }
 
@@ -158,9 +135,9 @@ final class Sources {
         return crashes == null ? 0 : crashes.runs();
     }
 
-    /** Ends the search, and returns the summary line of a guided search or of a crash test. */
+    /** Returns the summary line of a crash test, or null if the batch is not a crash test. */
     @Nullable
-    String finish() {
-        return crashes != null ? crashes.summary() : guided != null ? guided.finish() : null;
+    String crashSummary() {
+        return crashes == null ? null : crashes.summary();
     }
 }

@@ -83,7 +83,7 @@ public final class SeedRunner extends Runner {
 
     private static String purposeOf(RunSpec spec) {
         if (!spec.picksSettings()) {
-            return spec.generatesFaults() ? "guided search" : "replay of a plan";
+            return spec.generatesFaults() ? "continuation of a plan" : "replay of a plan";
         } else if (spec.isDense()) {
             return "dense run";
         } else if (spec.hasRaces()) {

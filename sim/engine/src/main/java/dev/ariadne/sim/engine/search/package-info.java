@@ -95,8 +95,8 @@
  *       order the trials.
  * </ul>
  *
- * <p>FATE (Gunawi et al., NSDI 2011) also identifies the places for faults by their stacks. The optional sources are in
- * {@code search.source}: the guided search continues runs that have reached rare events, and the crash test crashes at every disk call.
+ * <p>FATE (Gunawi et al., NSDI 2011) also identifies the places for faults by their stacks. The package {@code search.source} also has the
+ * optional crash test, which crashes at every disk call.
  */
 @Internal
 @NullMarked

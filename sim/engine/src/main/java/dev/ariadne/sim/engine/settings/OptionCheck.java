@@ -29,8 +29,6 @@ public final class OptionCheck {
             SimOption.KEEP_GOING,
             SimOption.FAILURES,
             SimOption.STATS,
-            SimOption.GUIDED,
-            SimOption.CORPUS,
             SimOption.CRASH_AT_EVERY_DISK_CALL,
             SimOption.CPU,
             SimOption.PLAIN_JVM,

@@ -90,11 +90,6 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
         return isTrue(SimOption.SHRINK, value, "a number, true or false") ? SHRINK_DEFAULT : 0;
     }
 
-    /** Returns whether the search is guided. The argument is the test's own setting, which an option can override. */
-    public boolean isGuided(boolean isDeclared) {
-        return isOn(SimOption.GUIDED, isDeclared || get(SimOption.CORPUS).isPresent());
-    }
-
     public boolean isOn(SimOption option, boolean byDefault) {
         return isTrue(option, get(option, SimOption.Type.FLAG).orElse(String.valueOf(byDefault)), "true or false");
     }

@@ -48,9 +48,10 @@ class OptionCheckTest {
     @Test
     void option_for_another_kind_of_test_gets_a_warning() {
         assertThat(OptionCheck.withoutEffect(
-                        options(Map.of("sim.all", "true", "sim.guided", "", "sim.seeds", "3")), TestKind.EXISTING))
+                        options(Map.of("sim.all", "true", "sim.crashAtEveryDiskCall", "", "sim.seeds", "3")),
+                        TestKind.EXISTING))
                 .containsExactly(
-                        "-Dsim.guided has no effect on the tests that run with -Dsim.all. It applies to @SimTest.");
+                        "-Dsim.crashAtEveryDiskCall has no effect on the tests that run with -Dsim.all. It applies to @SimTest.");
         assertThat(OptionCheck.withoutEffect(options(Map.of("sim.zone", "UTC")), TestKind.SIM_TEST))
                 .hasSize(1);
         assertThat(OptionCheck.withoutEffect(options(Map.of("sim.zone", "UTC", "sim.all", "hunt")), TestKind.SIM_TEST))

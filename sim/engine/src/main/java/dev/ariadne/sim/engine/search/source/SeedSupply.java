@@ -6,14 +6,13 @@ import java.util.List;
 public final class SeedSupply {
     final List<Long> all;
     private int taken;
-    private int forfeited;
 
     public SeedSupply(List<Long> all) {
         this.all = all;
     }
 
     int used() {
-        return taken + forfeited;
+        return taken;
     }
 
     boolean hasNext() {
@@ -26,10 +25,5 @@ public final class SeedSupply {
 
     long take() {
         return all.get(taken++);
-    }
-
-    /** Gives up the last seed, for a run that continues the plan of an earlier seed. */
-    void forfeit() {
-        forfeited++;
     }
 }

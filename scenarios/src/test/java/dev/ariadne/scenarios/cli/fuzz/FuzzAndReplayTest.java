@@ -18,7 +18,6 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class GuidedFuzzTest {
+class FuzzAndReplayTest {
     private static final long MIDDLE = 3_000_000_000L;
 
     @TempDir
@@ -52,7 +51,7 @@ class GuidedFuzzTest {
     @Tag("live")
     void continuation_of_a_scenario_keeps_the_earlier_trace_and_has_other_faults() {
         Plan parent = Scenario.CRASHES.plan(1);
-        Plan child = Scenario.CRASHES.plan(RunSpec.continuing(parent, new Reseed(MIDDLE, 1)));
+        Plan child = Scenario.CRASHES.continuation(RunSpec.continuing(parent, new Reseed(MIDDLE, 1)));
         assertThat(child.faults()).isNotEqualTo(parent.faults()).anyMatch(fault -> fault.at() > MIDDLE);
         List<String> before = trace(parent);
         List<String> after = trace(child);
@@ -68,24 +67,6 @@ class GuidedFuzzTest {
         List<String> lines = new ArrayList<>();
         assertThat(Run.of(plan, new Trace(lines::add)).violation()).isNull();
         return lines;
-    }
-
-    @Test
-    @Tag("nightly")
-    void guided_batch_is_the_same_on_any_number_of_threads_and_reuses_its_corpus() throws IOException {
-        String one = hashes("one", "1");
-        assertThat(out.toString()).containsPattern("guided search: \\d+ seeds, [1-9]\\d* continuations;");
-        assertThat(hashes("other", "3")).isEqualTo(one);
-        ariadne("fuzz crashes --seeds 4 --corpus %s", folder.resolve("one"));
-        assertThat(out.toString()).contains("2 saved plans");
-    }
-
-    private String hashes(String corpus, String jobs) throws IOException {
-        Path file = folder.resolve("hashes");
-        String in = folder.resolve(corpus).toString();
-        assertThat(ariadne("fuzz crashes --seeds 10 --jobs %s --corpus %s --hashes %s", jobs, in, file))
-                .isZero();
-        return Files.readString(file);
     }
 
     @Test
@@ -153,13 +134,7 @@ class GuidedFuzzTest {
     }
 
     @Test
-    void bad_input_is_a_usage_error() throws IOException {
-        Files.createDirectory(folder.resolve("calm"));
-        Files.writeString(folder.resolve("calm/a.plan"), PlanText.write(Scenario.CRASHES.plan(1)));
-        assertThat(ariadne("fuzz calm --corpus %s", folder)).isEqualTo(2);
-        assertThat(out.toString()).contains("the folder of calm has a plan of crashes");
-        assertThat(ariadne("fuzz calm --guided --crash-at-every-disk-call")).isEqualTo(2);
-        assertThat(out.toString()).contains("--crash-at-every-disk-call excludes --guided");
+    void bad_input_is_a_usage_error() {
         assertThat(ariadne("fuzz calm --time 5")).isEqualTo(2);
         assertThat(out.toString()).contains("--time must be a duration");
         assertThat(ariadne("replay calm --seed 1 --inevitable 3")).isEqualTo(2);
