@@ -14,8 +14,6 @@ import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A kill can leave data that is visible but not durable, so some kills are followed by a power loss soon after the restart.
  *
  * <p>{@link Tactics} says which of them a seed prefers, {@link AdversaryMoves} chooses the faults, and {@link FaultPace} keeps the test's rate and
- * durations. The bugs of the chain replication example need these moves.
+ * durations. The bugs of the chain replication example need these moves. Some seeds have a {@link MovingOutage} instead of attacks.
  *
  * <p><b>Plans.</b> Every move is an ordinary plan line, so a replay does not use this class. A move at a handler names that handler instead of an
  * exact time, and so still meets it when the shrinker has removed earlier faults.
@@ -52,14 +50,10 @@ final class Adversary {
     private final FaultScope scope;
     private final AdversaryMoves moves;
     private final FaultPace pace;
-    private final BooleanSupplier mayGenerate;
-    private final BiConsumer<@Nullable String, TimedFault> inject;
+    private final MoveInjector injector;
     private final Draws draws;
     private final Tactics tactics;
     private int faultCount;
-
-    /** The time of the latest fault. No later line of the plan is earlier, so that the plan lists the faults in their order. */
-    private long latest;
 
     /** The time at which the faults so far have ended, and the clients have had some time to observe their outcome. */
     private long quietFrom;
@@ -91,33 +85,29 @@ final class Adversary {
         }
     }
 
-    /** @param inject receives the kind under which a line is counted, and the line */
     Adversary(
             World world,
             Nemesis nemesis,
             FaultScope scope,
             AdversaryMoves moves,
             FaultPace pace,
-            BooleanSupplier mayGenerate,
-            BiConsumer<@Nullable String, TimedFault> inject) {
+            MoveInjector injector) {
         this.world = world;
         this.nemesis = nemesis;
         this.scope = scope;
         this.moves = moves;
         this.pace = pace;
-        this.mayGenerate = mayGenerate;
-        this.inject = inject;
+        this.injector = injector;
         activity = nemesis.ofPrograms().activity;
         draws = world.draws("faults.adversary", world.now());
         tactics = Tactics.random(draws);
     }
 
     void start() {
-        latest = world.now() + 1;
         nemesis.ofPrograms().listen(this::handled);
         if (pace.hasFaultsLeft()
                 && draws.nextBoolean()) { // some protocols decide everything in their first round trips
-            world.schedule(latest + draws.nextLong(50_000), this::playDueFault);
+            world.schedule(world.now() + 1 + draws.nextLong(50_000), this::playDueFault);
         } else {
             awaitDueFault();
         }
@@ -134,7 +124,7 @@ final class Adversary {
     }
 
     private void playDueFault() {
-        if (!pace.hasFaultsLeft() || !mayGenerate.getAsBoolean()) {
+        if (!injector.hasFaultsLeft()) {
             pace.spendFault();
         } else if (pace.isCalm()) {
             world.schedule(pace.calmEnd(), this::playDueFault);
@@ -170,13 +160,9 @@ final class Adversary {
 
     // Continuing an attack.
 
-    private boolean mayFollowUp() {
-        return world.now() >= latest && pace.hasFaultsLeft() && !pace.isCalm() && mayGenerate.getAsBoolean();
-    }
-
     private void followUpWithin(long nanos, Supplier<Optional<Move>> move) {
         world.schedule(world.now() + 1 + draws.nextLong(1 + nanos), () -> {
-            if (mayFollowUp()) {
+            if (injector.mayInject()) {
                 move.get().ifPresent(chosen -> play(chosen, null));
             }
         });
@@ -188,16 +174,16 @@ final class Adversary {
             return; // a plan line could not distinguish the two handlers
         } else if (handler.shape().isBoot() && kills.get(handler.node()).removeIf(nemesis::hasHappened)) {
             followUpWithin(pace.scale() / 2, () -> moves.cutPower(world.now() + 1, pace.duration(0), handler.node()));
-        } else if (handler.shape().equals(ambush) && mayFollowUp()) {
+        } else if (handler.shape().equals(ambush) && injector.mayInject()) {
             open(targetAt(handler), handler);
         } else if (current == null) {
             return;
-        } else if (endsDelayedReaction(current, handler) && mayFollowUp()) {
+        } else if (endsDelayedReaction(current, handler) && injector.mayInject()) {
             current.delayedReaction = null;
             repeatOpening(current, handler);
-        } else if ((current.followUps > 0 || world.now() < quietFrom) && isRare(handler) && mayFollowUp()) {
+        } else if ((current.followUps > 0 || world.now() < quietFrom) && isRare(handler) && injector.mayInject()) {
             react(current, handler);
-        } else if (current.followUps > 0 && hasVictimReturned(current, handler) && mayFollowUp()) {
+        } else if (current.followUps > 0 && hasVictimReturned(current, handler) && injector.mayInject()) {
             followUp(current, handler, targetAt(handler));
         }
     }
@@ -297,47 +283,29 @@ final class Adversary {
     // Moves. They begin at the handler, or at once if it is null.
 
     private Move move(Target aim, @Nullable Handled handler, long nanos) {
-        return moves.next(startAt(handler), nanos, aim.node, aim.flow);
+        return moves.next(injector.startAt(handler), nanos, aim.node, aim.flow);
     }
 
     private Move jobOrMove(Target aim, @Nullable Handled handler, long nanos) {
         return tactics.delayedJobs() == DelayedJobs.OF_VICTIM
-                ? moves.delayJob(startAt(handler), nanos, aim.node).orElseGet(() -> move(aim, handler, nanos))
+                ? moves.delayJob(injector.startAt(handler), nanos, aim.node).orElseGet(() -> move(aim, handler, nanos))
                 : move(aim, handler, nanos);
     }
 
-    private long startAt(@Nullable Handled handler) {
-        return handler == null ? world.now() + 1 : world.now();
-    }
-
     private void play(Move move, @Nullable Handled handler) {
-        String kind = move.kind();
-        TimedFault counted = kind == null ? null : FaultCounts.principal(kind, move.lines());
-        for (TimedFault line : move.lines()) {
-            Fault fault = pace.withinSeries(line.fault());
-            TimedFault planned = handler != null && line.at() == world.now()
-                    ? atHandler(handler, fault)
-                    : new TimedFault(line.at(), fault);
-            inject.accept(line.equals(counted) ? kind : null, planned);
+        List<TimedFault> planned = injector.inject(move, handler);
+        for (int i = 0; i < planned.size(); i++) {
+            TimedFault line = move.lines().get(i);
             if (FaultVariants.immediate(line.fault()) instanceof Fault.Crash crash
-                    && crash.kind() == Crash.PROCESS_KILL
-                    && draws.chance(
-                            crash.equals(line.fault())
-                                    ? 0.1
-                                    : 0.8)) { // a kill inside a disk call is the most promising
-                kills.put(crash.node(), planned);
+                    && crash.kind() == Crash.PROCESS_KILL) {
+                boolean isInDiskCall = !crash.equals(line.fault()); // such a kill is the most promising
+                if (draws.chance(isInDiskCall ? 0.8 : 0.1)) {
+                    kills.put(crash.node(), planned.get(i));
+                }
             }
             long nanos = line.fault().duration().orElse(0);
             quietFrom = Math.max(quietFrom, line.at() + nanos + nanos / 4);
         }
-        latest = startAt(handler);
         faultCount++;
-        pace.spendFault();
-    }
-
-    /** The line begins well before its handler, so that it tolerates a shifted run. */
-    private TimedFault atHandler(Handled handler, Fault fault) {
-        long from = Math.max(latest, handler.previous() + (world.now() - handler.previous() + 1) / 2);
-        return new TimedFault(from, new Fault.AtHandler(handler.node(), handler.shape().text, fault));
     }
 }

@@ -43,6 +43,7 @@ final class AdversaryMoves {
     private final ProgramActivity activity;
     private final Supervisor supervisor;
     private final List<String> kinds;
+    private final List<FaultKind> outageKinds;
     private final Draws draws;
 
     /** The actions of this seed. An action that is listed twice is twice as likely. */
@@ -58,13 +59,17 @@ final class AdversaryMoves {
 
     private int generated;
 
-    /** @param kinds the kinds of this seed, for the moves that do not hit single messages */
+    /**
+     * @param allKinds the kinds that the window may generate
+     * @param kinds the kinds of this seed, for the moves that do not hit single messages
+     */
     AdversaryMoves(
             Faults faults,
             FaultScope scope,
             FaultGenerator generator,
             Nemesis nemesis,
             Supervisor supervisor,
+            List<String> allKinds,
             List<String> kinds,
             Draws draws) {
         this.faults = faults;
@@ -82,6 +87,13 @@ final class AdversaryMoves {
         if (!permitted.isEmpty()) {
             actions.addAll(PartitionShapes.shuffled(permitted, draws).subList(0, 1 + draws.nextInt(permitted.size())));
         }
+        Stream<FaultKind> holding = permitted.contains(Action.DELAY)
+                ? Action.DELAY.kinds.stream().filter(faults.kinds()::contains).limit(1)
+                : Stream.empty();
+        outageKinds = Stream.concat(
+                        Stream.of(FaultKind.PARTITION, FaultKind.CRASH, FaultKind.KILL, FaultKind.PAUSE), holding)
+                .filter(kind -> faults.kinds().contains(kind) && allKinds.contains(kind.name()))
+                .toList();
         jobKinds = Stream.of(FaultKind.PAUSE, FaultKind.SLOW_CPU, FaultKind.DISK_STALL)
                 .filter(faults.kinds()::contains)
                 .toList();
@@ -139,6 +151,31 @@ final class AdversaryMoves {
                         : lines);
     }
 
+    /** Returns the permitted kinds of an {@link #outage}. */
+    List<FaultKind> outageKinds() {
+        return outageKinds;
+    }
+
+    /** Returns a move after which the other servers get no message from a server, until the move ends or the server {@linkplain Fault.Recover recovers}. */
+    Move outage(FaultKind kind, long at, long nanos, int node) {
+        List<Integer> others = scope.servers().stream().filter(id -> id != node).toList();
+        if (kind == FaultKind.PARTITION) {
+            return Move.of(kind.name(), at, new Fault.Partition(List.of(List.of(node), others), nanos));
+        } else if (Action.DELAY.kinds.contains(kind)) {
+            return Move.of(
+                    kind.name(), at, new Fault.Delay(List.of(node), others, Fault.OfMessages.ANY_LABEL, 0, nanos));
+        }
+        return new Move(kind.name(), generator.generate(kind.name(), at, nanos, OptionalInt.of(node), draws));
+    }
+
+    /** Returns a move that crashes a server, if the test permits that. */
+    Optional<Move> restart(long at, long nanos, int node) {
+        return outageKinds.stream()
+                .filter(FaultGenerator::endsProcess)
+                .findFirst()
+                .map(kind -> outage(kind, at, nanos, node));
+    }
+
     /** Returns a move that delays a job of a node, if the node has jobs and the test permits that. */
     Optional<Move> delayJob(long at, long nanos, int node) {
         if (jobKinds.isEmpty() || !scope.programs().contains(node) || !activity.hasSubmittedJob(node)) {
@@ -147,6 +184,14 @@ final class AdversaryMoves {
         FaultKind kind = any(jobKinds, draws);
         Fault delay = kind == FaultKind.DISK_STALL ? new Fault.StallDisk(node, nanos) : new Fault.DelayJob(node, nanos);
         return Optional.of(Move.of(kind.name(), at, delay));
+    }
+
+    /** Returns a move that delays a job until a {@link Fault.Release}, if the test permits that. A release does not end the stall of a disk. */
+    Optional<Move> holdJob(long at, long nanos, int node) {
+        return jobKinds.stream()
+                .filter(kind -> kind != FaultKind.DISK_STALL)
+                .findFirst()
+                .map(kind -> Move.of(kind.name(), at, new Fault.DelayJob(node, nanos)));
     }
 
     /** Returns a move that cuts a node's power, if the test permits that. */

@@ -233,7 +233,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Delivers the messages that each {@link Delay} and {@link Duplicate} has held for a node so far. Those faults continue. */
+    /** Delivers the messages that each {@link Delay} and {@link Duplicate} has held for a node so far, and starts its delayed jobs. The message faults continue. */
     record Release(int node) implements Fault {
         public Release {
             checkNode(node);

@@ -21,6 +21,9 @@ final class FaultPace {
 
     private static final int FAULTS_MAX = 128;
 
+    /** The most faults of a {@link MovingOutage}. Half of them only end an outage. With 128, about a quarter as many seeds fail. */
+    private static final int MOVING_FAULTS_MAX = 512;
+
     /** A healthy link has such delays too. With much shorter ones, the programs would exchange many more messages during the fault. */
     private static final long HEALTHY_DELAY = 1_000_000;
 
@@ -34,6 +37,7 @@ final class FaultPace {
     private final boolean hitsMachines;
 
     // The choices of this seed.
+    private final boolean movesOutage;
     private final double timerQuantile;
     private final int timerFactor;
     private final double scalesPerFault;
@@ -46,16 +50,26 @@ final class FaultPace {
 
     private long calmEnd;
 
-    FaultPace(World world, Faults faults, FaultScope scope, ProgramActivity activity, long endNanos, Draws draws) {
+    FaultPace(
+            World world,
+            Faults faults,
+            FaultScope scope,
+            ProgramActivity activity,
+            long endNanos,
+            boolean movesOutage,
+            Draws draws) {
         this.world = world;
         this.faults = faults;
         this.activity = activity;
         this.draws = draws;
         this.endNanos = endNanos;
         hitsMachines = scope.programs().size() < scope.victims().size();
-        timerQuantile = draws.chance(0.4) ? 1 : draws.nextDouble();
+        this.movesOutage = movesOutage;
+        // A moving outage usually ends at a handler, so a long duration costs little, and outlasts the timeouts.
+        timerQuantile = movesOutage || draws.chance(0.4) ? 1 : draws.nextDouble();
         boolean usesLongestOutage = draws.chance(faults.hasExplicitOutages() ? 0.6 : 0.15);
-        timerFactor = usesLongestOutage ? Integer.MAX_VALUE : 1 << draws.nextInt(5);
+        timerFactor =
+                usesLongestOutage ? Integer.MAX_VALUE : 1 << (movesOutage ? draws.nextInt(2, 5) : draws.nextInt(5));
         scalesPerFault = any(List.of(0.25, 0.5, 1.0), draws);
         renewScale();
         due = world.now() + interval();
@@ -89,7 +103,9 @@ final class FaultPace {
     long interval() {
         Duration requested = faults.interval();
         long window = faults.windowNanos();
-        long dense = Math.max(window / FAULTS_MAX, (long) (scale * scalesPerFault));
+        long dense = movesOutage
+                ? window / MOVING_FAULTS_MAX
+                : Math.max(window / FAULTS_MAX, (long) (scale * scalesPerFault));
         long mean =
                 requested != null ? requested.toNanos() : Math.min(window / FAULTS_MIN, hitsMachines ? window : dense);
         return 1 + draws.nextLong(2 * mean);
@@ -104,6 +120,15 @@ final class FaultPace {
         long nanos = draws.chance(longChance)
                 ? scale - draws.nextLong(1 + (scale >> draws.nextInt(1, 5)))
                 : draws.nextLong(scale) >> (draws.nextBoolean() ? 0 : draws.nextInt(8));
+        return limited(nanos);
+    }
+
+    /** Returns the duration of a fault that begins now, and that should outlast both an outage and the recovery from it. */
+    long longDuration() {
+        return limited(Math.min(faults.outageMaxNanos(), 3 * scale));
+    }
+
+    private long limited(long nanos) {
         if (faults.limitsOverlaps()) {
             long longest = faults.outageMaxNanos();
             if (world.now() >= calmEnd) {

@@ -375,7 +375,8 @@ public final class FaultWindow {
         isActive = () -> clientsAreActive.getAsBoolean() || isRollingOut();
         List<String> kinds = new ArrayList<>(faults.names());
         kinds.removeAll(omittedKinds);
-        rotation.addAll(PartitionShapes.shuffled(kinds.isEmpty() ? faults.names() : kinds, draws));
+        List<String> allKinds = kinds.isEmpty() ? faults.names() : kinds;
+        rotation.addAll(PartitionShapes.shuffled(allKinds, draws));
         if (faults.isSwarm() || (!scope.programs().isEmpty() && draws.nextInt(3) > 0)) {
             rotation.subList(1 + draws.nextInt(rotation.size()), rotation.size())
                     .clear();
@@ -396,9 +397,7 @@ public final class FaultWindow {
         }
         Duration interval = faults.interval();
         if (!scope.programs().isEmpty()) {
-            AdversaryMoves moves = new AdversaryMoves(faults, scope, generator, nemesis, supervisor, rotation, draws);
-            FaultPace pace = new FaultPace(world, faults, scope, nemesis.ofPrograms().activity, endNanos, draws);
-            new Adversary(world, nemesis, scope, moves, pace, this::mayGenerate, this::inject).start();
+            startAdversary(allKinds);
         } else {
             startTimer(
                     interval != null
@@ -408,6 +407,21 @@ public final class FaultWindow {
         if (interval == null) {
             requestInterval = 1L << draws.nextInt(FIRST_REQUEST_OCTAVES);
             requestsUntilFault = 1 + draws.nextLong(requestInterval);
+        }
+    }
+
+    private void startAdversary(List<String> allKinds) {
+        AdversaryMoves moves =
+                new AdversaryMoves(faults, scope, generator, nemesis, supervisor, allKinds, rotation, draws);
+        boolean movesOutage = MovingOutage.isPossible(faults, scope, moves)
+                && world.draws("faults.strategy", world.now()).chance(MovingOutage.SHARE);
+        FaultPace pace =
+                new FaultPace(world, faults, scope, nemesis.ofPrograms().activity, endNanos, movesOutage, draws);
+        MoveInjector injector = new MoveInjector(world, pace, this::mayGenerate, this::inject);
+        if (movesOutage) {
+            nemesis.ofPrograms().listen(new MovingOutage(world, scope, moves, pace, injector)::handled);
+        } else {
+            new Adversary(world, nemesis, scope, moves, pace, injector).start();
         }
     }
 

@@ -14,6 +14,7 @@ final class MessageNemesis {
     private final Agenda agenda;
     private final SimNetwork network;
     private final IntPredicate isEventDriven;
+    private final IntPredicate releaseJobs;
     private final BooleanSupplier hasOrderedLinks;
     private final List<Active> active = new ArrayList<>();
 
@@ -41,16 +42,19 @@ final class MessageNemesis {
         }
     }
 
+    /** @param releaseJobs starts the delayed jobs of a node, and returns whether it had any */
     MessageNemesis(
             World world,
             Agenda agenda,
             SimNetwork network,
             IntPredicate isEventDriven,
+            IntPredicate releaseJobs,
             BooleanSupplier hasOrderedLinks) {
         this.world = world;
         this.agenda = agenda;
         this.network = network;
         this.isEventDriven = isEventDriven;
+        this.releaseJobs = releaseJobs;
         this.hasOrderedLinks = hasOrderedLinks;
     }
 
@@ -59,7 +63,8 @@ final class MessageNemesis {
         if (it.fault instanceof Fault.OfMessages f) {
             begin(it, f);
         } else if (it.fault instanceof Fault.Release f) {
-            it.feel(holdsMessagesFor(f.node()));
+            boolean hasReleasedJob = releaseJobs.test(f.node());
+            it.feel(hasReleasedJob || holdsMessagesFor(f.node()));
             active.forEach(each -> release(each, to -> to == f.node()));
         } else if (it.fault instanceof Fault.LateDelivery f && isEventDriven.test(f.to())) {
             // On an ordered link, the later messages wait behind the late one.

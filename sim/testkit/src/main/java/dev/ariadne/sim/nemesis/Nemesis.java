@@ -60,8 +60,13 @@ public final class Nemesis {
         ofDisks = new DiskNemesis(world, supervisor);
         ofProcesses = new ProcessNemesis(agenda, world, supervisor);
         ofPrograms = new ProgramNemesis(world, supervisor, agenda);
-        ofMessages =
-                new MessageNemesis(world, agenda, network, ofPrograms.activity.nodes::contains, this::hasOrderedLinks);
+        ofMessages = new MessageNemesis(
+                world,
+                agenda,
+                network,
+                ofPrograms.activity.nodes::contains,
+                ofPrograms::release,
+                this::hasOrderedLinks);
         diskCalls = new DiskCallLog(supervisor);
         custom = new CustomNemesis(agenda);
         network.quality(usual);

@@ -38,7 +38,7 @@ final class ProgramFamily implements FaultFamily {
         } else if (fault instanceof Fault.Duplicate f) {
             return messages(f, names) + "delivered again after " + duration(f.nanos());
         } else if (fault instanceof Fault.Release f) {
-            return "the held messages reach " + names.apply(f.node());
+            return "the held messages and jobs of " + names.apply(f.node()) + " are released";
         } else if (fault instanceof Fault.Recover f) {
             return "the outages of " + names.apply(f.node()) + " and of its links end early";
         } else if (fault instanceof Fault.DelayJob f) {

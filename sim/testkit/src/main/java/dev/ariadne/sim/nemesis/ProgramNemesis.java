@@ -18,12 +18,13 @@ final class ProgramNemesis {
     private final List<Trigger> triggers = new ArrayList<>();
     private final List<JobDelay> jobDelays = new ArrayList<>();
 
-    /** The actions that start the delayed jobs. */
-    private final List<Runnable> delayedJobs = new ArrayList<>();
+    private final List<DelayedJob> delayedJobs = new ArrayList<>();
 
     private @Nullable Consumer<Handled> listener;
 
     private record Trigger(long from, Fault.AtHandler line, Runnable begin) {}
+
+    private record DelayedJob(int node, long until, Runnable resume) {}
 
     private record JobDelay(int node, long from, long until, FaultCase it) {}
 
@@ -87,10 +88,12 @@ final class ProgramNemesis {
             } else if (delay.node == node && delay.from <= world.now()) {
                 jobDelays.remove(i);
                 delay.it.feel(true);
-                delayedJobs.add(resume);
+                DelayedJob job = new DelayedJob(node, delay.until, resume);
+                delayedJobs.add(job);
                 agenda.at(delay.until, () -> {
-                    delayedJobs.remove(resume);
-                    resume.run();
+                    if (delayedJobs.remove(job)) {
+                        resume.run();
+                    }
                 });
                 return true;
             }
@@ -98,11 +101,17 @@ final class ProgramNemesis {
         return false;
     }
 
+    /** Starts the delayed jobs of a node, and returns whether it had any. */
+    boolean release(int node) {
+        delayedJobs.stream().filter(job -> job.node == node).forEach(job -> world.schedule(world.now(), job.resume));
+        return delayedJobs.removeIf(job -> job.node == node);
+    }
+
     void endAll() {
         listener = null;
         triggers.clear();
         jobDelays.clear();
-        delayedJobs.forEach(resume -> world.schedule(world.now(), resume));
+        delayedJobs.forEach(job -> world.schedule(world.now(), job.resume));
         delayedJobs.clear();
     }
 }

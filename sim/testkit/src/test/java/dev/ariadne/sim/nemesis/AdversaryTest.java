@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -55,7 +56,7 @@ class AdversaryTest {
                 .containsExactly("drop", "partition", "recover");
         assertThat(lineNames(seeds(20, Faults.of(KILL).during(ofSeconds(1))))).containsExactly("crash", "recover");
         assertThat(lineNames(seeds(20, Faults.of(PAUSE).during(ofSeconds(1)))))
-                .containsExactly("delay-job", "pause", "recover");
+                .containsExactly("delay-job", "pause", "recover", "release");
         assertThat(lineNames(seeds(20, Faults.of(NETWORK).during(ofSeconds(1)))))
                 .containsExactly("delay", "drop", "duplicate", "network", "recover", "release");
     }
@@ -69,6 +70,22 @@ class AdversaryTest {
                         .average()
                         .orElseThrow())
                 .isBetween(4.0, 5.5);
+    }
+
+    @Test
+    void in_some_seeds_one_server_returns_just_when_the_next_one_fails() {
+        assertThat(seeds(20, Faults.of(KILL).during(ofSeconds(1)))).anyMatch(run -> handovers(run) >= 10);
+    }
+
+    /** Counts the kills that happen at the moment at which another node recovers. */
+    private static long handovers(PingRing run) {
+        List<FaultHistory.Begun> faults = run.sim().nemesis().history().begun();
+        return IntStream.range(1, faults.size())
+                .filter(i -> faults.get(i - 1).fault() instanceof Fault.Recover recover
+                        && faults.get(i).fault() instanceof Fault.Crash crash
+                        && crash.node() != recover.node()
+                        && faults.get(i).time() == faults.get(i - 1).time())
+                .count();
     }
 
     @Test

@@ -49,6 +49,13 @@ class ProgramFaultsTest {
     }
 
     @Test
+    void a_release_starts_a_delayed_job() throws IOException {
+        PingRing run = PingRing.replay("10000000 delay-job node=2 for=100000000", "50000000 release node=2");
+        assertThat(run.results.get(1)).isBetween(50 * MILLI, 52 * MILLI);
+        assertThat(run.results).hasSameSizeAs(run.pings);
+    }
+
+    @Test
     void a_release_delivers_the_held_messages_and_the_fault_continues() throws IOException {
         PingRing ring = PingRing.replay(
                 "10000000 delay from=1 to=2 label=PING count=0 for=80000000", "50000000 release node=2");
