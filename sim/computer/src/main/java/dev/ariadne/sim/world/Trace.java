@@ -218,10 +218,6 @@ public final class Trace {
                 : Arrays.copyOf(recordHashes, (int) Math.min(records, recordHashes.length));
     }
 
-    /** Does nothing. Delete this method together with its calls in {@code Nemesis}. */
-    @Internal
-    public void signal(long time, String name) {}
-
     /** Returns whether the current record goes to a sink or a chronicle. If it does not, the caller need not build the record's text. */
     public boolean isTold() {
         return (sink != null || chronicle != null) && records >= toldFrom && records < toldTo;

@@ -475,13 +475,6 @@ public sealed interface Fault {
             checkSite(node, site, nth);
             checkArgument(!Switches.isSwitch(fault), "a hold, wake-up or stale read names its own site");
         }
-
-        /** Returns the signal that a run reaches when this kind of fault begins at this site, on any machine. */
-        @Internal
-        public String signal() {
-            String kind = fault instanceof Crash crash ? crash.kind().name() : FaultText.kind(fault);
-            return kind + " at " + site;
-        }
     }
 
     /**

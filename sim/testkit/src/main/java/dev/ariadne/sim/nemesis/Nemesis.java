@@ -159,7 +159,6 @@ public final class Nemesis {
     /** @param aimed the line for the machine that is passing the step */
     void beginAtStep(@Nullable String kind, TimedFault line, Fault.AtSite aimed) {
         trace(EventKind.NEMESIS.label(), aimed);
-        world.trace().signal(world.now(), aimed.signal());
         history.resolved(line, aimed, world.now());
         schedule(kind, new TimedFault(world.now(), aimed.fault()), line);
     }
@@ -234,7 +233,6 @@ public final class Nemesis {
         if (schedule != null) {
             schedule.trigger(aimed.node(), aimed.site(), aimed.nth(), agenda.cancellable(() -> {
                 it.feel(true);
-                world.trace().signal(world.now(), aimed.signal());
                 schedule(null, new TimedFault(world.now(), aimed.fault()), line);
             }));
         }
