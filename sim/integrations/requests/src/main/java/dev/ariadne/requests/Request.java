@@ -8,8 +8,10 @@ public interface Request {
     /** Returns the method and the pattern of the path, such as {@code POST /orders/{id}/items}. */
     String endpoint();
 
-    /** Returns the method, the path, the query and the body. Two requests with the same text count as copies. */
+    /** Returns the method, the path, the query and the body, for reports. It omits the login and the headers. */
     String text();
+
+    RequestIdentity identity();
 
     /** Returns a task that sends the request on a new thread, and returns the response. */
     Callable<Response> sender();

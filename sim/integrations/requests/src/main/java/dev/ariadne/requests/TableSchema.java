@@ -25,11 +25,6 @@ import org.jspecify.annotations.Nullable;
 record TableSchema(String name, String sql, List<Column> columns, List<Column> key, List<ForeignKey> foreignKeys) {
     private static final Pattern SYSTEM_SCHEMA = Pattern.compile("(?i)information_schema|pg_.*");
 
-    /** Matches the tables with which object mappers imitate sequences. Like real sequences, they are neither restored nor compared. */
-    private static final Pattern SEQUENCE = Pattern.compile("(?i)(.*_)?seq(uences?)?");
-
-    private static final int SEQUENCE_COLUMNS_MAX = 2;
-
     record Column(String name, String sql, int jdbcType, String typeName) {}
 
     /** @param prefix distinguishes the names of this database's tables from those of the service's other databases */
@@ -42,11 +37,7 @@ record TableSchema(String name, String sql, List<Column> columns, List<Column> k
                 String schema = found.getString("TABLE_SCHEM");
                 String name = found.getString("TABLE_NAME");
                 if (schema == null || !SYSTEM_SCHEMA.matcher(schema).matches()) {
-                    TableSchema table = reader.read(schema, name);
-                    if (table.columns.size() > SEQUENCE_COLUMNS_MAX
-                            || !SEQUENCE.matcher(name).matches()) {
-                        tables.add(table);
-                    }
+                    tables.add(reader.read(schema, name));
                 }
             }
         }

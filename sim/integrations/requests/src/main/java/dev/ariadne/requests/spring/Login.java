@@ -1,6 +1,8 @@
 package dev.ariadne.requests.spring;
 
+import java.security.Principal;
 import java.security.PrivilegedExceptionAction;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.security.auth.Subject;
@@ -11,6 +13,8 @@ record Login(Optional<Object> securityContext, Optional<Object> subject) {
             new OptionalClass("org.springframework.security.core.context.SecurityContextHolder");
     private static final OptionalClass SECURITY_CONTEXT =
             new OptionalClass("org.springframework.security.core.context.SecurityContext");
+    private static final OptionalClass AUTHENTICATION =
+            new OptionalClass("org.springframework.security.core.Authentication");
     private static final OptionalClass SUBJECT = new OptionalClass("javax.security.auth.Subject");
     private static final OptionalClass ACCESS_CONTROLLER = new OptionalClass("java.security.AccessController");
 
@@ -36,6 +40,15 @@ record Login(Optional<Object> securityContext, Optional<Object> subject) {
             copy.ifPresent(context -> SECURITY_CONTEXT.call(context, "setAuthentication", authentication));
             return copy;
         });
+    }
+
+    /** Returns a value that is equal for two logins of the same user with the same authorities. */
+    List<?> identity() {
+        Optional<Object> login = securityContext.flatMap(own -> SECURITY_CONTEXT.call(own, "getAuthentication"));
+        return List.of(
+                login.map(user -> ((Principal) user).getName()),
+                login.flatMap(user -> AUTHENTICATION.call(user, "getAuthorities")).map(String::valueOf),
+                subject.map(user -> ((Subject) user).getPrincipals().stream().map(Principal::getName).toList()));
     }
 
     /** Performs a task as this user. The current thread must end with the task, because it keeps the security context. */

@@ -1,17 +1,22 @@
 package dev.ariadne.requests.spring;
 
 import dev.ariadne.requests.Request;
+import dev.ariadne.requests.RequestIdentity;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -108,6 +113,25 @@ final class MvcRequest implements Request {
                         + (parameters.isEmpty() ? "" : "?" + String.join("&", parameters)) + " "
                         + new String(body(), StandardCharsets.UTF_8))
                 .strip();
+    }
+
+    @Override
+    public RequestIdentity identity() {
+        Map<String, Object> parts = new LinkedHashMap<>();
+        parts.put("login", List.of(login.identity(), Optional.ofNullable(template.getUserPrincipal()).map(Principal::getName)));
+        parts.put("host", template.getServerName());
+        parts.put("address", template.getRemoteAddr());
+        parts.put("body", ByteBuffer.wrap(body())); // the text loses the bytes that are not UTF-8
+        for (String name : Collections.list(template.getHeaderNames())) {
+            parts.put("header " + name.toLowerCase(Locale.ROOT), Collections.list(template.getHeaders(name)));
+        }
+        HttpSession session = template.getSession(false);
+        if (session != null) {
+            Collections.list(session.getAttributeNames()).stream()
+                    .filter(OF_DISPATCH.asMatchPredicate().negate())
+                    .forEach(name -> parts.put("session attribute " + name, session.getAttribute(name)));
+        }
+        return new RequestIdentity(text(), parts);
     }
 
     @Override
