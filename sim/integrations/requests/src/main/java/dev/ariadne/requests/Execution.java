@@ -1,8 +1,10 @@
 package dev.ariadne.requests;
 
+import dev.ariadne.sim.suite.requests.Anomaly.Fault;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -116,7 +118,7 @@ final class Execution {
         hasIntervened |= fails;
         List<StackTraceElement> stack = keepsStacks ? List.of(new Throwable().getStackTrace()) : List.of();
         long nanos = LATEST_NANOS.updateAndGet(latest -> Math.max(latest + 1, System.nanoTime()));
-        statements.add(new Statement(nanos, sql, writes, commits, fails, stack));
+        statements.add(new Statement(nanos, sql, writes, commits, fails ? Fault.RESET : Fault.NONE, OptionalLong.empty(), false, stack));
         return fails;
     }
 

@@ -97,7 +97,7 @@ final class Explorer {
         }
         boolean writesInBackground = bench.hadBackgroundWrites();
         copies.requireEffect(); // further samples may have shown that none of the request's tables can be compared
-        return new Conclusion(id, "", tried, List.copyOf(unstableTables), comparisons, writesInBackground);
+        return new Conclusion(id, "", tried, List.copyOf(unstableTables), comparisons, writesInBackground, 0, List.of());
     }
 
     private static void requireSuccess(Result result, String opening) throws NotCheckableException {
@@ -324,7 +324,7 @@ final class Explorer {
                 participants.add(new Anomaly.Participant(sent.text(), each.result(), List.copyOf(each.statements)));
             }
             return outcomes.compare(result.tables(), permittedOrders(needsA, needsB), circumstances)
-                    .map(mismatch -> new Anomaly(subject, mismatch, participants));
+                    .map(mismatch -> new Anomaly(subject, mismatch, participants, List.of()));
         }
 
         /** Returns whether a request has one response in all serial orders, and another one in this execution. */

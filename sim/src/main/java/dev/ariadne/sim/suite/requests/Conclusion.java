@@ -11,6 +11,8 @@ import java.util.List;
  * @param unstableTables the tables that could not be compared, because they differ between equal serial runs
  * @param comparisons has an element for each group of those experiments that shares its requests and its serial orders
  * @param writesInBackground whether another thread writes for the request, so that no experiment can fail that write
+ * @param indeterminate the number of responses in experiments that have a status below 400, but resemble no success without faults
+ * @param gaps has a sentence for everything else that has not been raced or compared
  */
 public record Conclusion(
         CallId call,
@@ -18,7 +20,9 @@ public record Conclusion(
         List<Subject> tried,
         List<String> unstableTables,
         List<Comparison> comparisons,
-        boolean writesInBackground) {
+        boolean writesInBackground,
+        int indeterminate,
+        List<String> gaps) {
     /**
      * The comparison of some experiments with their serial orders.
      *
@@ -29,7 +33,7 @@ public record Conclusion(
     public record Comparison(Subject subject, boolean hasOtherRequest, List<ColumnMask> masks, List<String> excused) {}
 
     public static Conclusion notChecked(CallId call, String obstacle) {
-        return new Conclusion(call, obstacle, List.of(), List.of(), List.of(), false);
+        return new Conclusion(call, obstacle, List.of(), List.of(), List.of(), false, 0, List.of());
     }
 
     public boolean isChecked() {

@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 public record Subject(Kind kind, List<String> endpoints) {
     public enum Kind {
         RACE,
-        FAULT
+        /** A write fails after an earlier one has been committed. */
+        FAULT,
+        /** A commit succeeds, but throws an exception. */
+        LOST_RESPONSE
     }
 
     public static Subject race(String one, String other) {
@@ -17,6 +20,14 @@ public record Subject(Kind kind, List<String> endpoints) {
 
     public static Subject fault(String endpoint) {
         return new Subject(Kind.FAULT, List.of(endpoint));
+    }
+
+    public static Subject lostResponse(String endpoint) {
+        return new Subject(Kind.LOST_RESPONSE, List.of(endpoint));
+    }
+
+    public boolean isRace() {
+        return kind == Kind.RACE;
     }
 
     /** Returns the other endpoint, if exactly one of two endpoints is a deletion. */
@@ -30,6 +41,8 @@ public record Subject(Kind kind, List<String> endpoints) {
     public String text() {
         if (kind == Kind.FAULT) {
             return "a failure between the commits of " + endpoints.get(0);
+        } else if (kind == Kind.LOST_RESPONSE) {
+            return "a lost response to a commit of " + endpoints.get(0);
         }
         return endpoints.size() == 1
                 ? "a race of two requests " + endpoints.get(0)

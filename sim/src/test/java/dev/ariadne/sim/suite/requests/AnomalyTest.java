@@ -6,7 +6,10 @@ import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.compare.Difference;
 import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.observe.WrongData;
+import dev.ariadne.sim.text.SqlTables;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class AnomalyTest {
@@ -14,7 +17,7 @@ class AnomalyTest {
         WrongData.Parts parts = new WrongData.Parts(List.of(), List.of(), List.of());
         WrongData data = new WrongData("", List.of(), List.of(), List.of(), List.of(), 0, parts);
         Difference difference = new Difference(0, table, Evidence.of(Evidence.Kind.TABLE, table), data);
-        return new Anomaly(subject, new Mismatch(difference, List.of(), null), List.of());
+        return new Anomaly(subject, new Mismatch(difference, List.of(), null, List.of()), List.of(), List.of());
     }
 
     @Test
@@ -42,11 +45,11 @@ class AnomalyTest {
     private static Anomaly failureAt(String endpoint, String sql) {
         Anomaly partial = anomaly(Subject.fault(endpoint), "token");
         Anomaly.Statement failed =
-                new Anomaly.Statement(0, sql, /* writes= */ true, /* commits= */ false, /* fails= */ true, List.of());
+                new Anomaly.Statement(0, sql, /* writes= */ true, /* commits= */ false, Anomaly.Fault.RESET, OptionalLong.empty(), /* inBackground= */ false, List.of());
         return new Anomaly(
                 partial.subject(),
                 partial.mismatch(),
-                List.of(new Anomaly.Participant(endpoint, "returns 500", List.of(failed))));
+                List.of(new Anomaly.Participant(endpoint, "returns 500", List.of(failed))), List.of());
     }
 
     @Test
@@ -57,6 +60,57 @@ class AnomalyTest {
                 .isTrue();
         assertThat(login.hasCauseOf(failureAt("POST /logout", "delete from token")))
                 .isFalse();
+    }
+
+    /** Each step begins with the letter of its request. */
+    private static Anomaly race(String other, String wrongTable, String... steps) {
+        List<Anomaly.Statement> a = new ArrayList<>();
+        List<Anomaly.Statement> b = new ArrayList<>();
+        for (String step : steps) {
+            String sql = step.substring(2);
+            boolean commits = sql.equals("commit");
+            boolean writes = SqlTables.writtenBy(sql).isPresent();
+            (step.startsWith("A") ? a : b).add(new Anomaly.Statement(
+                    a.size() + b.size(), sql, writes, commits, Anomaly.Fault.NONE, OptionalLong.empty(), /* inBackground= */ false, List.of()));
+        }
+        Anomaly plain = anomaly(Subject.race("DELETE /draft", other), wrongTable);
+        return new Anomaly(
+                plain.subject(),
+                plain.mismatch(),
+                List.of(new Anomaly.Participant("A", "", a), new Anomaly.Participant("B", "", b)),
+                List.of());
+    }
+
+    private static Anomaly overwrite(String other, String lost, String overwriting) {
+        return race(other, "recipe", "A select * from recipe", "B " + lost, "B commit", "A " + overwriting, "A commit");
+    }
+
+    @Test
+    void races_are_one_bug_if_the_same_statement_overwrites_the_other_request() {
+        Anomaly title = overwrite("PUT /title", "update recipe set title = ?", "update recipe set everything = ?");
+
+        assertThat(title.conflict().orElseThrow().first().sql()).isEqualTo("update recipe set title = ?");
+        assertThat(title.hasCauseOf(overwrite("PUT /size", "update recipe set size = ?", "update recipe set everything = ?")))
+                .isTrue();
+        assertThat(title.hasCauseOf(overwrite("PUT /size", "update recipe set everything = ?", "update recipe set size = ?")))
+                .isFalse();
+    }
+
+    @Test
+    void conflict_of_an_orphan_is_on_the_table_of_its_parent() {
+        Conflict conflict = race("POST /lessons", "lesson", "B select * from app.\"COURSE\"", "A delete from course", "A commit", "B insert into lesson values (1)", "B commit")
+                .conflict().orElseThrow();
+
+        assertThat(conflict.kind()).isEqualTo(Conflict.Kind.STALE_READ);
+        assertThat(conflict.second().sql()).isEqualTo("delete from course");
+    }
+
+    @Test
+    void conflict_is_absent_if_two_tables_could_have_it_or_if_the_write_is_rolled_back() {
+        assertThat(race("POST /b", "z", "A select * from x, y", "B delete from x", "B delete from y", "B commit", "A delete from z", "A commit").conflict())
+                .isEmpty();
+        assertThat(race("POST /b", "x", "A select * from x", "B delete from x", "B rollback", "A delete from x", "A commit").conflict())
+                .isEmpty();
     }
 
     /** Users keep these IDs in their repositories. */

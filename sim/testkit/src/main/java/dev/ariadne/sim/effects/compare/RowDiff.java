@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +58,11 @@ final class RowDiff {
             Supplier<RowChange> whole) {}
 
     RowDiff(Counts before, Counts after) {
+        this(before, after, row -> "");
+    }
+
+    /** @param keyOf returns the text that follows a column of a changed row in its label */
+    RowDiff(Counts before, Counts after, Function<Row, String> keyOf) {
         Counts change = after.minus(before);
         List<Row> added =
                 new ArrayList<>(change.filter(Row::isWhole).positive().rows().toList());
@@ -71,14 +77,14 @@ final class RowDiff {
                             .forEach(column -> lines.add(new Line(
                                     Kind.CHANGED,
                                     row.table(),
-                                    row.table() + "." + column,
+                                    row.table() + "." + column + keyOf.apply(other),
                                     row.valueOf(column),
                                     other.valueOf(column),
                                     evidenceOf(
                                             row.table(),
                                             column,
                                             Direction.ofValues(other.valueOf(column), row.valueOf(column))),
-                                    () -> changeOfCell(row, other, column)))),
+                                    () -> changeOfCell(row, other, column, keyOf.apply(other))))),
                     () -> addCounts(
                             row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
             changed.ifPresent(added::remove);
@@ -88,11 +94,11 @@ final class RowDiff {
         extraRows = added;
     }
 
-    private static RowChange changeOfCell(Row before, Row after, String column) {
+    private static RowChange changeOfCell(Row before, Row after, String column, String key) {
         return new RowChange(
                 before.table(),
                 column,
-                before.table() + "." + column,
+                before.table() + "." + column + key,
                 ImmutableMap.of(),
                 before.wholeValueOf(column),
                 after.wholeValueOf(column));

@@ -7,6 +7,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.SetMultimap;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
@@ -77,11 +78,13 @@ public final class SerialOutcomes {
      *
      * @param columns the columns that have wrong values, each with its current mask
      * @param excuse says why a correct service can leave these rows, so that they count as not compared; null for wrong data
+     * @param formerEvidence the evidence without the counters that version 0.7.0 may have omitted because of their names
      */
     public record Mismatch(
             Difference difference,
             List<ColumnMask> columns,
-            @Nullable String excuse) {}
+            @Nullable String excuse,
+            List<Evidence> formerEvidence) {}
 
     /**
      * The facts about an experiment that can excuse its rows.
@@ -157,7 +160,7 @@ public final class SerialOutcomes {
             Stream<Candidate> candidates = permitted.stream()
                     .flatMap(order -> samplesOf(order)
                             .map(compared)
-                            .map(expected -> new Candidate(order, expected, diff(expected, actual))));
+                            .map(expected -> new Candidate(order, expected, diff(expected, actual, unmasked))));
             Candidate closest = OrderRules.closest(candidates, Candidate::diff).orElseThrow();
             if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
@@ -165,7 +168,7 @@ public final class SerialOutcomes {
             Optional<String> excuse = excuseOfOrder(actual, permitted, circumstances.ordersIfRejected, compared)
                     .or(() -> excuseOfTables(closest.diff, end, circumstances));
             return Optional.of(
-                    new Mismatch(describe(closest), wrongColumnsOf(closest.expected, actual), excuse.orElse(null)));
+                    new Mismatch(describe(closest), wrongColumnsOf(closest.expected, actual), excuse.orElse(null), List.of()));
         });
     }
 
@@ -293,10 +296,21 @@ public final class SerialOutcomes {
     }
 
     /** Adds the old rows that either side has changed or deleted, so that both sides are rows that exist. */
-    private static RowDiff diff(Counts expected, Counts actual) {
+    private RowDiff diff(Counts expected, Counts actual, Counts unmasked) {
         Counts old =
                 expected.times(-1).combine(actual.times(-1), BigDecimal::max).positive();
-        return new RowDiff(expected.plus(old), actual.plus(old));
+        return new RowDiff(expected.plus(old), actual.plus(old), row -> keyOf(row, unmasked));
+    }
+
+    /** Returns the primary key of a masked row in parentheses, or an empty string. */
+    private String keyOf(Row masked, Counts unmasked) {
+        Row whole = unmasked.rows().filter(row -> masks().apply(row).equals(masked)).findFirst().orElse(masked);
+        List<String> cells = start.stream()
+                .filter(table -> table.name().equals(whole.table()))
+                .flatMap(table -> table.key().stream())
+                .map(column -> column + "=" + whole.valueOf(column))
+                .toList();
+        return cells.isEmpty() ? "" : " (" + String.join(", ", cells) + ")";
     }
 
     /** Counts the rows that violate a declared foreign key. */
