@@ -76,7 +76,7 @@ final class TestReport {
                 node.originalId,
                 new Result(
                         isReported ? null : report,
-                        skipped == null ? null : skipped.skipReason,
+                        skipped == null ? outcome.whyUndecided : skipped.skipReason,
                         skipped != null && skipped.isDisabled));
     }
 

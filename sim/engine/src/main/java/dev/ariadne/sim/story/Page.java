@@ -207,12 +207,8 @@ public final class Page {
         return String.join("\n", Abbreviation.of(text));
     }
 
-    /** Renders rows and statements as this page does, for another page. That page needs {@link RowsHtml#style}. */
-    public static String excerpt(WrongData.Parts rows, SideBySide statements) {
-        return wrongData(rows) + table(statements);
-    }
-
-    private static String wrongData(WrongData.Parts parts) {
+    /** Renders differing rows. This method and {@link #table} also serve other pages, which need {@link RowsHtml#style}. */
+    public static String wrongData(WrongData.Parts parts) {
         return paragraph("broken", String.join("\n", Abbreviation.of(String.join("\n", parts.introduction()))))
                 + (parts.rows().isEmpty() ? "" : RowsHtml.comparison(parts.rows()))
                 + (parts.remarks().isEmpty() ? "" : paragraph("detail", String.join("\n", parts.remarks())));
@@ -242,12 +238,12 @@ public final class Page {
                 .toString();
     }
 
-    private static String table(SideBySide table) {
+    public static String table(SideBySide table) {
         StringBuilder out = new StringBuilder("<table class=\"sides\">\n<tr><th>Time</th>");
         out.append("<th>" + escape(table.left()) + "</th><th>" + escape(table.right()) + "</th></tr>\n");
         for (SideBySide.Step step : table.steps()) {
-            String cell =
-                    "<td>" + escape(step.text()) + "<span class=\"source\">" + escape(step.source()) + "</span></td>";
+            String cell = (step.isMarked() ? "<td class=\"conflict\"><b>" + SideBySide.MARK + "</b>\n" : "<td>")
+                    + escape(step.text()) + "<span class=\"source\">" + escape(step.source()) + "</span></td>";
             out.append("<tr><td>" + step.timeText() + "</td>");
             out.append(step.isLeft() ? cell + "<td></td>" : "<td></td>" + cell).append("</tr>\n");
         }

@@ -150,9 +150,16 @@ public final class TestMojo extends AbstractMojo {
         oldArtifacts.forEach(
                 (framework, old) -> framework.replace(old, configuration).ifPresent(getLog()::info));
         ContainerSupport.addIfNeeded(project, configuration, self.getVersion());
-        if (ReactorBuild.of(session).options.get(SimOption.ALL).orElse("").equals("requests")
-                && project.getArtifactMap().containsKey("org.springframework:spring-webmvc")) {
-            SurefireConfiguration.addDependency(configuration, "dev.ariadne:ariadne-sim-requests:" + self.getVersion());
+        if (ReactorBuild.of(session).options.get(SimOption.ALL).orElse("").equals("requests")) {
+            // Two lines for each class would bury the findings.
+            SurefireConfiguration.set(configuration, "printSummary", "false");
+            if (project.getArtifactMap().containsKey("org.springframework:spring-webmvc")) {
+                SurefireConfiguration.addDependency(
+                        configuration, "dev.ariadne:ariadne-sim-requests:" + self.getVersion());
+            }
+        }
+        if (session.getProjects().size() > 1) { // the summary fails a build in which no module has a selected test
+            SurefireConfiguration.set(configuration, "failIfNoSpecifiedTests", "false");
         }
         if (execution.runner() == Runner.FAILSAFE) {
             getLog().info("Failsafe's tests run without the phase pre-integration-test, which may start real servers.");

@@ -93,8 +93,10 @@ final class Bench {
         return TracedConnection.backgroundWrites() > backgroundWritesAtReset;
     }
 
-    private void reset() throws SQLException {
-        run.beginExperiment();
+    private void reset() throws SQLException, NotCheckableException {
+        if (!run.beginExperiment()) {
+            throw new NotCheckableException(RequestRun.OUT_OF_TIME);
+        }
         start.restore();
         service.clearCaches();
         backgroundWritesAtReset = TracedConnection.backgroundWrites();

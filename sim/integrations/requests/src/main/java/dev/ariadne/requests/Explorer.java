@@ -76,7 +76,7 @@ final class Explorer {
         }
         Pair copies = new Pair(request, request);
         copies.requireEffect();
-        Scope scope = run.selection().scope();
+        Scope scope = run.scope();
         if (scope != Scope.PARTNERS) {
             copies.race();
             if (tried.isEmpty()) {
@@ -97,7 +97,8 @@ final class Explorer {
         }
         boolean writesInBackground = bench.hadBackgroundWrites();
         copies.requireEffect(); // further samples may have shown that none of the request's tables can be compared
-        return new Conclusion(id, "", tried, List.copyOf(unstableTables), comparisons, writesInBackground, 0, List.of());
+        return new Conclusion(
+                id, "", tried, List.copyOf(unstableTables), comparisons, writesInBackground, 0, List.of());
     }
 
     private static void requireSuccess(Result result, String opening) throws NotCheckableException {

@@ -98,7 +98,7 @@ public final class Recorder {
         CALLS.clear();
         for (int index = 0; index < calls.size(); index++) {
             Recorded call = calls.get(index);
-            if (call.before != null) {
+            while (call.before != null && call.recorder.run.begin(call.id)) {
                 call.recorder.explore(call, call.before, neighboursOf(calls, index));
             }
         }
@@ -116,7 +116,6 @@ public final class Recorder {
     }
 
     private void explore(Recorded call, Snapshot before, List<Request> neighbours) throws InterruptedException {
-        run.begin(call.id);
         Conclusion conclusion;
         try {
             Snapshot end = before.readAgain();

@@ -59,11 +59,15 @@ public final class ProjectCode {
         return ownerOf(frame) == Owner.TEST;
     }
 
+    public boolean isMain(StackTraceElement frame) {
+        return ownerOf(frame) == Owner.MAIN;
+    }
+
     /** Returns the frames of the main code above the innermost frame of the test code, the innermost first. */
     public List<StackTraceElement> mainFrames(List<StackTraceElement> stack) {
         return stack.stream()
                 .takeWhile(frame -> !isTest(frame))
-                .filter(frame -> ownerOf(frame) == Owner.MAIN)
+                .filter(this::isMain)
                 .toList();
     }
 }

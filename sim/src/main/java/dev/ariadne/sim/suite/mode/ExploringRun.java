@@ -15,10 +15,10 @@ import dev.ariadne.sim.suite.advice.ProjectCode;
 import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.AnomalyReport;
 import dev.ariadne.sim.suite.requests.CallId;
-import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
+import dev.ariadne.sim.suite.requests.RequestRun.Confirmed;
 import dev.ariadne.sim.suite.requests.SavedAnomaly;
-import dev.ariadne.sim.suite.requests.Selection;
+import dev.ariadne.sim.suite.requests.SavedSelection;
 import dev.ariadne.sim.suite.run.Attempt;
 import dev.ariadne.sim.suite.run.Setup;
 import dev.ariadne.sim.suite.run.SimulatedTests;
@@ -27,79 +27,97 @@ import dev.ariadne.sim.suite.summary.FindingKind;
 import dev.ariadne.sim.suite.summary.SuiteFinding;
 import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A run of tests that has explored some of their calls. The results of the tests themselves do not count, because replays disturb their mocks. */
 record ExploringRun(SimulatedTests simulation, RequestRun requests, RunResult result) {
     /** An anomaly, with the run that replays it. */
-    record Sighting(ExploringRun run, CallId call, Anomaly anomaly, String hash) {
+    record Sighting(ExploringRun run, Confirmed confirmed) {
+        CallId call() {
+            return confirmed.call();
+        }
+
+        Anomaly anomaly() {
+            return confirmed.anomaly();
+        }
+
+        List<FindingId> ids() {
+            return idsOf(anomaly());
+        }
+
         SelectedTest test() {
-            return run.simulation.setup.tests.stream()
-                    .filter(test -> test.key().equals(call.test()))
-                    .findFirst()
-                    .orElseThrow();
+            return testOf(confirmed, run.simulation.setup);
         }
 
         /** Saves the plan of the run, and returns its path. */
         String savePlan() {
+            Plan plan = SavedAnomaly.addTo(SavedPlans.of(run.result), anomaly())
+                    .withKnob(Knob.SAVED_FINDING, anomaly().id().toString())
+                    .withKnob(Knob.SAVED_HASH, confirmed.hash())
+                    .withKnob(Knob.SAVED_EXPLORED_CALL, call().text());
             OutputFolder folder = new OutputFolder("requests");
-            String file = anomaly.id() + ".plan";
-            folder.write(file, PlanText.write(plan()));
+            String file = anomaly().id() + ".plan";
+            folder.write(file, PlanText.write(SavedSelection.addTo(plan, confirmed.selection())));
             return folder.pathOf(file);
         }
 
         SuiteFinding describe(String planFile, List<String> remarks) {
-            AnomalyReport report = new AnomalyReport(anomaly, new ProjectCode(test().type()), remarks);
-            ReplayLine line = run.simulation.runner.replay;
-            return new SuiteFinding(
-                    FindingKind.WRONG_DATA,
-                    anomaly.id(),
-                    test().key(),
-                    anomaly.description(),
-                    report.lines(),
-                    report.html(),
+            ReplayLine line = run.simulation.replayLineOf(test());
+            return ExploringRun.describe(
+                    confirmed,
+                    run.simulation.setup,
+                    remarks,
                     new Reproduction(
                             line.with(SimOption.PLAN, planFile).text(),
                             line.with(SimOption.VERIFY, planFile).text(),
-                            hash,
+                            confirmed.hash(),
                             ""));
-        }
-
-        private Plan plan() {
-            Plan plan = SavedAnomaly.addTo(SavedPlans.of(run.result), anomaly)
-                    .withKnob(Knob.SAVED_FINDING, anomaly.id().toString())
-                    .withKnob(Knob.SAVED_SCOPE, run.requests.selection().scope().name())
-                    .withKnob(Knob.SAVED_EXPLORED_CALL, call.text());
-            int number = 0;
-            for (CallId each : run.requests.selection().calls()) {
-                plan = plan.withKnob(Knob.SAVED_CALLS.named(String.format(Locale.ROOT, "%05d", ++number)), each.text());
-            }
-            return plan;
         }
     }
 
-    static ExploringRun perform(
-            Setup setup,
-            Selection selection,
-            RunSpec spec,
-            Predicate<List<Conclusion>> isSpent,
-            SuiteSettings settings) {
-        RequestRun requests = new RequestRun(selection, isSpent);
+    static ExploringRun perform(Setup setup, RequestRun requests, RunSpec spec, SuiteSettings settings) {
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
         simulation.recordRequestsTo(requests);
         return new ExploringRun(simulation, requests, simulation.runner.run(spec));
     }
 
+    /** Returns the ID of an anomaly, followed by those that saved plans and accepted files may have for it. */
+    static List<FindingId> idsOf(Anomaly anomaly) {
+        return Stream.concat(Stream.of(anomaly.id()), anomaly.formerIds().stream())
+                .toList();
+    }
+
+    private static SelectedTest testOf(Confirmed confirmed, Setup setup) {
+        return setup.tests.stream()
+                .filter(test -> test.key().equals(confirmed.call().test()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static SuiteFinding describe(Confirmed confirmed, Setup setup, List<String> remarks, Reproduction reproduction) {
+        Anomaly anomaly = confirmed.anomaly();
+        SelectedTest test = testOf(confirmed, setup);
+        AnomalyReport report = new AnomalyReport(anomaly, new ProjectCode(test.type())::isMain, remarks);
+        return new SuiteFinding(
+                FindingKind.WRONG_DATA,
+                anomaly.id(),
+                test.key(),
+                anomaly.description(),
+                report.lines(),
+                report.html(),
+                reproduction,
+                anomaly.severity().ordinal());
+    }
+
     List<Sighting> sightings() {
         return requests.confirmed().stream()
-                .map(each -> new Sighting(this, each.call(), each.anomaly(), each.hash()))
+                .map(each -> new Sighting(this, each))
                 .toList();
     }
 
     Optional<Sighting> sightingOf(FindingId id) {
-        return sightings().stream().filter(each -> each.anomaly.id().equals(id)).findFirst();
+        return sightings().stream().filter(each -> each.ids().contains(id)).findFirst();
     }
 
     /** Says why the run has not concluded one of its calls, although it had the time. */

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.suite.mode;
 
-import com.google.common.base.Enums;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.settings.BadSettingException;
@@ -9,10 +8,11 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.suite.mode.ExploringRun.Sighting;
-import dev.ariadne.sim.suite.requests.Anomaly;
 import dev.ariadne.sim.suite.requests.CallId;
-import dev.ariadne.sim.suite.requests.Conclusion;
+import dev.ariadne.sim.suite.requests.FixedChooser;
+import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.requests.SavedAnomaly;
+import dev.ariadne.sim.suite.requests.SavedSelection;
 import dev.ariadne.sim.suite.requests.Selection;
 import dev.ariadne.sim.suite.run.Progress;
 import dev.ariadne.sim.suite.run.Setup;
@@ -21,7 +21,7 @@ import dev.ariadne.sim.suite.summary.FindingKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Replays a finding of {@code -Dsim.all=requests}, or verifies its fix. A verification performs all experiments of the finding's call. */
@@ -55,20 +55,20 @@ final class RequestReplay {
         ExploringRun run = perform();
         Optional<Sighting> found = run.sightingOf(id)
                 .or(() -> run.sightings().stream()
-                        .filter(each -> each.call().equals(call) && preventsVerification(each.anomaly()))
+                        .filter(each -> each.call().equals(call) && preventsVerification(each))
                         .findFirst());
         if (found.isPresent()) {
             List<String> lines = new ArrayList<>();
             if (verifies) {
                 lines.add("The fix is not verified, because "
-                        + (found.get().anomaly().id().equals(id) ? "the same" : "another") + " finding occurs.");
+                        + (found.get().ids().contains(id) ? "the same" : "another") + " finding occurs.");
             }
             Sighting sighting = found.get();
-            String file = sighting.anomaly().id().equals(id) ? planFile : sighting.savePlan();
+            String file = sighting.ids().contains(id) ? planFile : sighting.savePlan();
             lines.addAll(sighting.describe(file, List.of()).lines());
             return failure(lines);
         }
-        Optional<String> gap = new SavedAnomaly(plan).gapIn(conclusionOf(run));
+        Optional<String> gap = gapIn(run);
         if (gap.isPresent()) {
             return failure(List.of((verifies ? "The fix is not verified" : "The replay is inconclusive") + ", because "
                     + call.endpoint() + " has not been checked. " + gap.get()));
@@ -93,35 +93,38 @@ final class RequestReplay {
 
     private ExploringRun perform() {
         if (verifies) { // the thread switches of the plan belong to the old code
-            Selection own = new Selection(List.of(call), Selection.Scope.ALL);
-            return ExploringRun.perform(setup, own, RunSpec.ofSeed(plan.seed()), any -> false, settings);
+            return perform(Selection.of(List.of(call), Selection.Scope.ALL), RunSpec.ofSeed(plan.seed()));
         }
-        List<CallId> calls = plan.knobs().entrySet().stream()
-                .filter(knob -> Knob.SAVED_CALLS.matches(knob.getKey()))
-                .map(knob -> CallId.parse(knob.getValue()).orElseThrow(RequestReplay::misuse))
-                .toList();
-        Selection saved = new Selection(
-                calls,
-                Enums.getIfPresent(Selection.Scope.class, plan.knob(Knob.SAVED_SCOPE))
-                        .toJavaUtil()
-                        .orElseThrow(RequestReplay::misuse));
-        Predicate<List<Conclusion>> isPastCall =
-                concluded -> concluded.stream().anyMatch(each -> each.call().equals(call));
-        // The first run of a JVM fills its caches, and the saved run was not a first run either.
-        ExploringRun.perform(setup, saved, RunSpec.replaying(plan), isPastCall, settings);
-        return ExploringRun.perform(setup, saved, RunSpec.replaying(plan), isPastCall, settings);
+        Selection saved = SavedSelection.of(plan).orElseThrow(RequestReplay::misuse);
+        ExploringRun first = perform(saved, RunSpec.replaying(plan));
+        boolean hasSavedHash = first.sightingOf(id)
+                .filter(found -> found.confirmed().hash().equals(plan.knob(Knob.SAVED_HASH)))
+                .isPresent();
+        // The first run of a JVM fills its caches, and the saved run may have been a later one.
+        return hasSavedHash ? first : perform(saved, RunSpec.replaying(plan));
+    }
+
+    private ExploringRun perform(Selection selection, RunSpec spec) {
+        RequestRun requests = new RequestRun(new FixedChooser(selection, Set.of(call), () -> false), any -> {});
+        return ExploringRun.perform(setup, requests, spec, settings);
     }
 
     /** A partial fix can change the evidence, so any finding counts. */
-    private boolean preventsVerification(Anomaly anomaly) {
-        return !settings.acceptance.isListed(FindingKind.WRONG_DATA.ownerOf(call.test()), anomaly.id());
+    private boolean preventsVerification(Sighting sighting) {
+        return sighting.ids().stream()
+                .noneMatch(each -> settings.acceptance.isListed(FindingKind.WRONG_DATA.ownerOf(call.test()), each));
     }
 
-    private Conclusion conclusionOf(ExploringRun run) {
-        return run.requests().concluded().stream()
+    /** A saved selection ends with the exploration that has shown the finding. */
+    private Optional<String> gapIn(ExploringRun run) {
+        List<Optional<String>> gaps = run.requests().concluded().stream()
                 .filter(each -> each.call().equals(call))
-                .findFirst()
-                .orElseGet(() -> Conclusion.notChecked(call, run.whyNotConcluded(call)));
+                .map(new SavedAnomaly(plan)::gapIn)
+                .toList();
+        if (gaps.isEmpty()) {
+            return Optional.of(run.whyNotConcluded(call));
+        }
+        return gaps.get(gaps.size() - 1);
     }
 
     private static Optional<SimFailure> failure(List<String> lines) {

@@ -11,7 +11,6 @@ public record Call(CallId id, Obstacle obstacle, List<String> writes) {
     /** Says why a call cannot be replayed. If the calls of an endpoint have several obstacles, the summary names the first one. */
     public enum Obstacle {
         NONE(""),
-        TEST_DOES_NOT_PASS("Its test does not pass on a machine."),
         ROLLED_BACK("Its test rolls back its transaction."),
         MULTIPART("Multipart requests are not replayed."),
         NO_WRITE("Its calls commit no write through a data source, in the thread of the request."),

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Orders the calls that can be replayed, so that each endpoint gets its turn before any endpoint gets a further one. Among the calls of an endpoint,
@@ -28,11 +29,15 @@ public final class CallQueue {
 
     private record Ranked(CallId id, Interest interest) {}
 
-    /** @param calls in the order in which the tests have sent them */
-    public CallQueue(Collection<Call> calls) {
+    /**
+     * @param calls in the order in which the tests have sent them
+     * @param isPending selects the calls that enter the queue. The other calls still affect the order.
+     */
+    public CallQueue(Collection<Call> calls, Predicate<CallId> isPending) {
         Multimaps.asMap(Multimaps.index(calls, call -> call.id().endpoint()))
                 .values()
                 .forEach(own -> byEndpoint.add(ranked(own)));
+        byEndpoint.forEach(own -> own.removeIf(isPending.negate()));
     }
 
     private static Deque<CallId> ranked(List<Call> calls) {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite.run;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Intensity;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -65,14 +67,14 @@ public final class Examination {
         tests.forEach(test -> evidence.put(test.id(), new Evidence(test)));
     }
 
+    /** Runs the seeds that all modes share. */
     public void runSeeds() {
-        runSeeds(simulation -> {});
+        settings.progress.setPhase("the first seed");
+        runFirstSeed(simulation -> result -> {});
+        runFurtherSeeds();
     }
 
-    /** Runs the seeds that all modes share. The listener receives each simulation of the first seed before it runs. */
-    public void runSeeds(Consumer<SimulatedTests> onFirstSeed) {
-        settings.progress.setPhase("the first seed");
-        runFirstSeed(onFirstSeed);
+    public void runFurtherSeeds() {
         settings.progress.setPhase("further seeds");
         for (List<SelectedTest> unit : units()) {
             runFurtherSeeds(unit);
@@ -106,15 +108,18 @@ public final class Examination {
         return searchDeadline.hasPassed();
     }
 
-    /** Runs all tests in one process, as the build does. If a test ends the run, the remaining tests continue in a new process. */
-    private void runFirstSeed(Consumer<SimulatedTests> onSimulation) {
+    /**
+     * Runs all tests in one process, as the build does. If a test ends the run, the remaining tests continue in a new process.
+     *
+     * @param preparation receives each simulation before it runs, and returns the listener for its result
+     */
+    public void runFirstSeed(Function<SimulatedTests, Consumer<RunResult>> preparation) {
         List<SelectedTest> remaining = ofBuild.tests;
         while (!remaining.isEmpty()) {
             Setup setup = ofBuild.with(settings.firstProcessOf(remaining));
             String firstGroup = remaining.get(0).group();
             SimulatedTests simulation = new SimulatedTests(setup, null, settings);
-            onSimulation.accept(simulation);
-            run(simulation, settings.seeds.subList(0, 1), attempts -> {
+            run(simulation, settings.seeds.subList(0, 1), preparation.apply(simulation), attempts -> {
                 Attempt last = attempts.get(attempts.size() - 1);
                 // A thread of an earlier class may have caused the obstacle, so this class starts again in its own
                 // process.
@@ -328,13 +333,24 @@ public final class Examination {
         of(attempt.test()).add(attempt);
     }
 
-    /** Runs seeds until the listener returns false. The listener receives the results of each run. */
-    public void run(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
-        run(new SimulatedTests(setup, null, settings), seeds, listener);
+    /** Discards the earlier attempts of a test. */
+    public void replaceEvidence(Attempt attempt) {
+        evidence.put(attempt.test().id(), new Evidence(attempt.test()));
+        add(attempt);
     }
 
-    private void run(SimulatedTests simulation, List<Long> seeds, Predicate<List<Attempt>> listener) {
+    /** Runs seeds until the listener returns false. The listener receives the results of each run. */
+    public void run(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
+        run(new SimulatedTests(setup, null, settings), seeds, result -> {}, listener);
+    }
+
+    private void run(
+            SimulatedTests simulation,
+            List<Long> seeds,
+            Consumer<RunResult> onResult,
+            Predicate<List<Attempt>> listener) {
         simulation.runSeeds(seeds, run -> {
+            onResult.accept(run);
             runs++;
             latestPasses = run instanceof Ended ended
                     ? Simulator.of(ended.sim()).schedule().passes()

@@ -23,7 +23,7 @@ public enum Mode {
     /** Runs each test as {@link #FAST} does, and then spends a CPU budget on a sweep of faults. */
     FAULTS,
 
-    /** Runs each test as {@link #FAST} does, and then spends a CPU budget on the write requests. */
+    /** Runs each test once, and spends a CPU budget on races between its write requests. */
     REQUESTS;
 
     public static Mode of(Options options) {

@@ -100,8 +100,12 @@ public final class SimulatedTests implements SeededTest {
         this.settings = settings;
         SelectedTest named = target == null ? setup.tests.get(0) : target;
         OutputFolder folder = new OutputFolder(named.name());
-        ReplayLine replay = new ReplayLine(options -> replayLine(named, options), Map.of());
-        runner = new SeedRunner(this, UNLIMITED, settings.hang, folder, replay).withoutProgress();
+        runner = new SeedRunner(this, UNLIMITED, settings.hang, folder, replayLineOf(named)).withoutProgress();
+    }
+
+    /** Returns the command that selects one of the tests, and runs it together with the others. */
+    public ReplayLine replayLineOf(SelectedTest test) {
+        return new ReplayLine(options -> replayLine(test, options), Map.of());
     }
 
     private String replayLine(SelectedTest test, Map<String, String> options) {

@@ -200,6 +200,14 @@ public final class SuiteSettings {
         return mode != Mode.REQUESTS;
     }
 
+    /**
+     * Returns whether a test that has not passed on a machine gets its verdict from a plain JVM. The search of requests leaves that verdict to the
+     * ordinary build, unless the user requests the plain JVM.
+     */
+    public boolean consultsPlainJvm() {
+        return mode != Mode.REQUESTS || checksOnPlainJvm;
+    }
+
     /** Returns the options that a replay needs in order to use the same machine. */
     Map<String, String> replayOptions() {
         Map<String, String> all = new TreeMap<>(Map.of(SimOption.ALL.property, "true"));

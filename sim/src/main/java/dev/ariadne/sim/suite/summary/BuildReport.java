@@ -34,7 +34,7 @@ public record BuildReport(String text, boolean hasFailures, String lack) {
                     .forEach((module, own) ->
                             write(new Summary(own), top.resolve(module).resolve(top.relativize(output)), top));
             options.get(SimOption.RESULTS).ifPresent(folder -> write(whole, top.resolve(folder), top));
-            text = Secrets.mask(whole.text()) + "Page: " + write(whole, output, top);
+            text = Secrets.mask(whole.text(Summary.Limits.CONSOLE)) + "Page: " + write(whole, output, top);
         }
         return new BuildReport(text, !whole.findings.isEmpty(), whole.lack());
     }
@@ -42,7 +42,7 @@ public record BuildReport(String text, boolean hasFailures, String lack) {
     /** Writes a summary as text, as a page and as JSON, and returns the path of the page. */
     private static String write(Summary summary, Path folder, Path top) {
         OutputFolder output = new OutputFolder("", folder, top);
-        output.write("summary.txt", summary.text());
+        output.write("summary.txt", summary.text(Summary.Limits.NONE));
         output.write("summary.html", SummaryPage.of(summary, folder));
         output.write("summary.json", SummaryJson.of(summary));
         return output.pathOf("summary.html");

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject follows the title of the kind in the headline
  * @param details the lines below the headline
  * @param html a richer form of the details for the page, or an empty string
+ * @param rank orders the findings of one kind, and is 0 for the worst
  */
 public record SuiteFinding(
         FindingKind kind,
@@ -25,7 +26,8 @@ public record SuiteFinding(
         String subject,
         List<String> details,
         String html,
-        Reproduction reproduction)
+        Reproduction reproduction,
+        int rank)
         implements Serializable {
     /**
      * The ways to see a finding again. Each is an empty string if the finding lacks it.
@@ -41,6 +43,22 @@ public record SuiteFinding(
 
     public SuiteFinding {
         details = List.copyOf(details);
+    }
+
+    /** Creates a finding of a kind that has no ranks. */
+    public SuiteFinding(
+            FindingKind kind,
+            @Nullable FindingId id,
+            String test,
+            String subject,
+            List<String> details,
+            String html,
+            Reproduction reproduction) {
+        this(kind, id, test, subject, details, html, reproduction, 0);
+    }
+
+    public SuiteFinding withId(FindingId other) {
+        return new SuiteFinding(kind, other, test, subject, details, html, reproduction, rank);
     }
 
     public String headline() {

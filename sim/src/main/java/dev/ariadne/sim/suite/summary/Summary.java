@@ -1,6 +1,7 @@
 package dev.ariadne.sim.suite.summary;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,11 +26,18 @@ import java.util.stream.Stream;
 final class Summary {
     static final String STALE_HEADING = "Entries of " + AcceptedFile.NAME + " that no run has needed";
 
-    /** The text has at most this many items in each list. The page and the JSON list all. */
-    private static final int LISTED_MAX = 20;
-
-    /** The text names at most this many tests or endpoints for each reason that they are not checked. */
-    private static final int NAMED_MAX = 5;
+    /**
+     * The limits of a text. The files list everything, and the console must stay readable.
+     *
+     * @param items the number of checked endpoints, and of stale entries
+     * @param reasons the number of reasons under "Not checked"
+     * @param names the number of tests or endpoints for each reason that they are not checked
+     */
+    record Limits(int reports, int items, int reasons, int names) {
+        static final Limits CONSOLE = new Limits(20, 3, 10, 5);
+        static final Limits NONE =
+                new Limits(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
 
     /** A finding, with the test that has shown it. */
     record Entry(String module, TestResult test, SuiteFinding finding) {
@@ -48,7 +55,7 @@ final class Summary {
 
     final List<JvmResults> jvms;
 
-    /** The findings that fail the build. Within a kind, the test that fails most often is first. */
+    /** The findings that fail the build. Within a kind, the worst finding is first, and then the test that fails most often. */
     final List<Entry> findings;
 
     final List<Entry> accepted;
@@ -67,15 +74,27 @@ final class Summary {
         accepted = ranked(TestResult::accepted);
         for (JvmResults jvm : jvms) {
             for (Endpoint endpoint : jvm.endpoints()) {
-                endpoints.merge(
-                        new Place(jvm.module(), endpoint.name()), endpoint, BinaryOperator.maxBy(Endpoint.PROGRESS));
+                endpoints.merge(new Place(jvm.module(), endpoint.name()), endpoint, Endpoint::merge);
             }
         }
-        endpoints.forEach((place, endpoint) -> addNotChecked(place, endpoint.notChecked()));
+        addGapsOfEndpoints();
         for (JvmResults jvm : jvms) {
             jvm.differences().forEach(sentence -> notChecked.put(sentence, Set.of()));
             jvm.tests().forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
         }
+    }
+
+    /** The console may show only the first reasons, so the endpoints without any check come first. */
+    private void addGapsOfEndpoints() {
+        long indeterminate =
+                endpoints.values().stream().mapToLong(Endpoint::indeterminate).sum();
+        List<String> counted = List.of("Indeterminate responses in the experiments: " + number(indeterminate)
+                + ". They resemble no success without faults, so their writes may be present or absent.");
+        Maps.filterValues(endpoints, each -> each.indeterminate() > 0)
+                .forEach((place, endpoint) -> addNotChecked(place, counted));
+        endpoints.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.comparing(Endpoint::isChecked)))
+                .forEach(each -> addNotChecked(each.getKey(), each.getValue().notChecked()));
     }
 
     private List<Entry> ranked(Function<TestResult, List<SuiteFinding>> selector) {
@@ -90,6 +109,7 @@ final class Summary {
         }
         return distinct.values().stream()
                 .sorted(Comparator.comparing((Entry entry) -> entry.finding.kind())
+                        .thenComparingInt(entry -> entry.finding.rank())
                         .thenComparingDouble(entry -> -entry.failureRate()))
                 .toList();
     }
@@ -109,6 +129,19 @@ final class Summary {
 
     private Stream<TestResult> tests() {
         return jvms.stream().flatMap(jvm -> jvm.tests().stream());
+    }
+
+    private Stream<Endpoint.Request> requests() {
+        return endpoints.values().stream().flatMap(endpoint -> endpoint.requests().stream());
+    }
+
+    /** Returns a line for each write request. */
+    List<String> requestItems() {
+        return endpoints.entrySet().stream()
+                .flatMap(each -> each.getValue().requests().stream()
+                        .map(request -> nameOf(each.getKey()) + ", call " + request.number() + " of " + request.test()
+                                + ": " + (request.isRaced() ? "Raced." : request.whyNotRaced())))
+                .toList();
     }
 
     long count(Status status) {
@@ -145,7 +178,7 @@ final class Summary {
                             : "Make the tests pass on a machine, where a database must be embedded or in a container.")
                     + " This mode needs tests without @SimTest and @OnMachine that start an application context with Spring MVC 6 or later."
                     + " Without Ariadne's plugin or script, it also needs the test dependency ariadne-sim-requests.";
-        } else if (count(Status.SIMULATED) + annotatedTests() == 0) {
+        } else if (!has(Search.REQUESTS) && count(Status.SIMULATED) + annotatedTests() == 0) {
             return "Ariadne simulated no test, so this build has checked nothing in the simulator.";
         } else if (has(Search.REQUESTS) && checkedEndpoints().isEmpty()) {
             return "Ariadne checked no write endpoint, so this build does not pass.";
@@ -183,7 +216,13 @@ final class Summary {
         }
         if (!endpoints.isEmpty()) {
             totals.add("Ariadne checked " + checkedEndpoints().size() + " of "
-                    + Quantities.count(endpoints.size(), "write endpoint") + ".");
+                    + Quantities.count(endpoints.size(), "write endpoint") + ", and raced "
+                    + number(requests().filter(Endpoint.Request::isRaced).count()) + " of "
+                    + Quantities.count(requests().count(), "write request") + ".");
+        }
+        if (tests().anyMatch(test -> test.status() == Status.NO_VERDICT && test.hasPassed())) {
+            totals.add("A test without a verdict has not passed on a machine. Its requests still count."
+                    + " Run your ordinary build, or add -Dsim.plainJvm, to learn whether the test is broken.");
         }
         if (!lack().isEmpty()) {
             totals.add(lack());
@@ -220,36 +259,36 @@ final class Summary {
         return jvms.stream().flatMap(jvm -> jvm.stale().stream()).distinct().toList();
     }
 
-    String text() {
+    String text(Limits limits) {
         List<String> lines = new ArrayList<>(totals());
-        for (Entry entry : Iterables.limit(findings, LISTED_MAX)) {
+        for (Entry entry : Iterables.limit(findings, limits.reports)) {
             lines.addAll(List.of("", headlineOf(entry)));
             entry.finding.lines().stream().skip(1).forEach(lines::add);
         }
-        addRemainder(lines, findings);
+        addRemainder(lines, findings, limits.reports);
         if (!findings.isEmpty()) {
             lines.add("");
         }
-        addList(lines, "Checked", checkedEndpoints());
-        addList(lines, "Not checked", notCheckedItems(NAMED_MAX));
-        addList(lines, STALE_HEADING, stale());
+        addList(lines, "Checked", checkedEndpoints(), limits.items);
+        addList(lines, "Not checked", notCheckedItems(limits.names), limits.reasons);
+        addList(lines, STALE_HEADING, stale(), limits.items);
         if (findings.stream().anyMatch(entry -> entry.finding.id() != null)) {
             lines.add("To postpone the findings that have an ID, run the build with -Dsim.accept (SIM_ACCEPT=true).");
         }
         return String.join("\n", lines) + "\n";
     }
 
-    private static void addList(List<String> lines, String heading, List<String> items) {
+    private static void addList(List<String> lines, String heading, List<String> items, int limit) {
         if (!items.isEmpty()) {
             lines.add(heading + ":");
-            items.stream().limit(LISTED_MAX).forEach(item -> lines.add("  - " + item));
-            addRemainder(lines, items);
+            items.stream().limit(limit).forEach(item -> lines.add("  - " + item));
+            addRemainder(lines, items, limit);
         }
     }
 
-    private static void addRemainder(List<String> lines, List<?> all) {
-        if (all.size() > LISTED_MAX) {
-            lines.add("  The page lists " + number(all.size() - LISTED_MAX) + " more.");
+    private static void addRemainder(List<String> lines, List<?> all, int limit) {
+        if (all.size() > limit) {
+            lines.add("  The page lists " + number(all.size() - limit) + " more.");
         }
     }
 }

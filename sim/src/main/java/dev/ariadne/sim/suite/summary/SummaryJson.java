@@ -73,9 +73,19 @@ final class SummaryJson {
                 "module", module,
                 "endpoint", endpoint.name(),
                 "checked", endpoint.isChecked(),
-                "calls", endpoint.calls(),
+                "calls", endpoint.replayableCalls(),
                 "checkedCalls", endpoint.checkedCalls(),
-                "experiments", endpoint.experiments());
+                "experiments", endpoint.experiments(),
+                "indeterminate", endpoint.indeterminate(),
+                "requests", endpoint.requests().stream().map(SummaryJson::of).toList());
+    }
+
+    private static Map<String, Object> of(Endpoint.Request request) {
+        return ImmutableMap.of(
+                "test", request.test(),
+                "number", request.number(),
+                "raced", request.isRaced(),
+                "reason", request.whyNotRaced());
     }
 
     private static String labelOf(Enum<?> constant) {

@@ -8,6 +8,7 @@ import dev.ariadne.sim.engine.report.CoveragePage;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.story.RowsHtml;
 import dev.ariadne.sim.suite.summary.Summary.Entry;
+import dev.ariadne.sim.text.Quantities;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -18,7 +19,7 @@ final class SummaryPage {
             <html lang="en">
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>Ariadne: summary of the tests</title>
+            <title>Ariadne: %s</title>
             <style>
             :root { color-scheme: light dark; --bad: light-dark(#c62828, #ff7b72); --accent: light-dark(#1f5fbf, #7fb2ff); --rule: #8886; --soft: #888; }
             body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 0 auto; padding: 1rem; overflow-wrap: anywhere; }
@@ -30,7 +31,7 @@ final class SummaryPage {
             table { border-collapse: collapse; text-align: left; }
             table code { display: inline; padding: 0; background: none; user-select: auto; }
             </style>
-            <h1>Summary of the tests</h1>
+            <h1>%s</h1>
             %s
             </html>
             """;
@@ -48,12 +49,45 @@ final class SummaryPage {
     static String of(Summary summary, Path folder) {
         SummaryPage page = new SummaryPage(summary, folder);
         summary.totals().forEach(page::addParagraph);
+        page.addContents();
         page.addFindings("Findings", summary.findings);
         page.addList("Checked", summary.checkedEndpoints());
         page.addList("Not checked", summary.notCheckedItems(Integer.MAX_VALUE));
+        page.addRequests();
         page.addList(Summary.STALE_HEADING, summary.stale());
         page.addFindings("Accepted in " + AcceptedFile.NAME, summary.accepted);
-        return PAGE.formatted(RowsHtml.style(), page.body);
+        return PAGE.formatted(page.title(), RowsHtml.style(), page.title(), page.body);
+    }
+
+    private String title() {
+        if (!summary.findings.isEmpty()) {
+            return Quantities.count(summary.findings.size(), "finding");
+        }
+        return summary.lack().isEmpty() ? "No findings" : "No findings, because nothing was checked";
+    }
+
+    /** Lists the headlines, so that the first screen shows all findings. */
+    private void addContents() {
+        if (summary.findings.size() > 1) {
+            body.append("<ol>\n");
+            summary.findings.forEach(entry -> body.append(
+                    "<li><a href=\"#" + anchorOf(entry) + "\">" + escape(summary.headlineOf(entry)) + "</a></li>\n"));
+            body.append("</ol>\n");
+        }
+    }
+
+    private String anchorOf(Entry entry) {
+        return summary.findings.contains(entry)
+                ? "finding-" + (summary.findings.indexOf(entry) + 1)
+                : "accepted-" + (summary.accepted.indexOf(entry) + 1);
+    }
+
+    private void addRequests() {
+        List<String> items = summary.requestItems();
+        if (!items.isEmpty()) {
+            String heading = "<summary>Each write request of the tests (" + items.size() + ")</summary>\n";
+            body.append("<details>" + CoveragePage.list(heading, items) + "</details>\n");
+        }
     }
 
     private void addParagraph(String text) {
@@ -73,8 +107,8 @@ final class SummaryPage {
 
     private void addFinding(Entry entry) {
         SuiteFinding finding = entry.finding();
-        body.append(
-                "<details open><summary><b>" + escape(summary.headlineOf(entry)) + "</b></summary>\n" + finding.html());
+        body.append("<details open id=\"" + anchorOf(entry) + "\"><summary><b>" + escape(summary.headlineOf(entry))
+                + "</b></summary>\n" + finding.html());
         if (finding.html().isEmpty()) {
             finding.details().forEach(this::addParagraph);
         }

@@ -13,14 +13,16 @@ class CallQueueTest {
 
     @Test
     void each_endpoint_gets_its_most_interesting_call_first() {
-        CallQueue queue = new CallQueue(List.of(
-                call("fills 1 POST /seats", Obstacle.NONE, "insert"),
-                call("fills 2 POST /seats", Obstacle.NONE, "insert"),
-                call("fills 3 POST /seats", Obstacle.NONE, "insert"),
-                call("fills 4 POST /seats", Obstacle.REJECTED, "insert"),
-                call("moves 1 POST /seats", Obstacle.NONE, "update"),
-                call("deletes 1 DELETE /seats", Obstacle.ROLLED_BACK, "delete"),
-                call("pays 1 POST /payment", Obstacle.NONE, "insert")));
+        CallQueue queue = new CallQueue(
+                List.of(
+                        call("fills 1 POST /seats", Obstacle.NONE, "insert"),
+                        call("fills 2 POST /seats", Obstacle.NONE, "insert"),
+                        call("fills 3 POST /seats", Obstacle.NONE, "insert"),
+                        call("fills 4 POST /seats", Obstacle.REJECTED, "insert"),
+                        call("moves 1 POST /seats", Obstacle.NONE, "update"),
+                        call("deletes 1 DELETE /seats", Obstacle.ROLLED_BACK, "delete"),
+                        call("pays 1 POST /payment", Obstacle.NONE, "insert")),
+                any -> true);
 
         assertThat(queue.take(1)).map(CallId::text).containsExactly("fills 3 POST /seats", "pays 1 POST /payment");
         assertThat(queue.take(9))

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BuildReportTest {
+    private static final Endpoint.Request RACED = new Endpoint.Request("a.ATest#x", 1, true, "");
+
     @TempDir
     Path top;
 
@@ -96,18 +98,22 @@ class BuildReportTest {
         save(
                 "",
                 Search.REQUESTS,
-                List.of(new Endpoint("POST /a", 0, 0, 0, List.of(Endpoint.NOT_CALLED))),
+                List.of(new Endpoint("POST /a", List.of(), 0, 0, List.of(Endpoint.NOT_CALLED))),
                 result("a.ATest#x"));
         assertThat(finish(Map.of()).lack()).startsWith("Ariadne checked no write endpoint");
     }
 
     @Test
     void endpoint_is_checked_if_one_fork_has_checked_it() {
-        save("", Search.REQUESTS, List.of(new Endpoint("POST /a", 1, 1, 3, List.of())), result("a.ATest#x"));
         save(
                 "",
                 Search.REQUESTS,
-                List.of(new Endpoint("POST /a", 0, 0, 0, List.of(Endpoint.NOT_CALLED))),
+                List.of(new Endpoint("POST /a", List.of(RACED), 3, 0, List.of())),
+                result("a.ATest#x"));
+        save(
+                "",
+                Search.REQUESTS,
+                List.of(new Endpoint("POST /a", List.of(), 0, 0, List.of(Endpoint.NOT_CALLED))),
                 result("a.BTest#x"));
 
         BuildReport report = finish(Map.of());

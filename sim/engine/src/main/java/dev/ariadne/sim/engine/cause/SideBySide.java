@@ -13,6 +13,9 @@ import java.util.Locale;
  * @param right the heading of the right column
  */
 public record SideBySide(String left, String right, List<Step> steps) {
+    /** Precedes the text of a marked step. */
+    public static final String MARK = "CONFLICT";
+
     private static final int COLUMN_WIDTH = 46;
 
     /**
@@ -20,8 +23,13 @@ public record SideBySide(String left, String right, List<Step> steps) {
      *
      * @param time nanoseconds of simulated time
      * @param source the source line, or an empty string
+     * @param isMarked whether the step is one of two that conflict
      */
-    public record Step(long time, boolean isLeft, String text, String source) {
+    public record Step(long time, boolean isLeft, String text, String source, boolean isMarked) {
+        public Step(long time, boolean isLeft, String text, String source) {
+            this(time, isLeft, text, source, /* isMarked= */ false);
+        }
+
         public String timeText() {
             return String.format(Locale.ROOT, "%d.%06d s", time / 1_000_000_000, time / 1_000 % 1_000_000);
         }
@@ -45,7 +53,7 @@ public record SideBySide(String left, String right, List<Step> steps) {
         String rule = "-".repeat(COLUMN_WIDTH);
         lines.add("-".repeat(timeWidth) + "-+-" + rule + "-+-" + rule);
         for (Step step : steps) {
-            List<String> cell = new ArrayList<>();
+            List<String> cell = new ArrayList<>(step.isMarked() ? List.of(MARK) : List.of());
             step.text().lines().forEach(line -> cell.addAll(wrap(line, COLUMN_WIDTH)));
             if (!step.source().isEmpty()) {
                 wrap("at " + step.source(), COLUMN_WIDTH - 2).forEach(line -> cell.add("  " + line));
