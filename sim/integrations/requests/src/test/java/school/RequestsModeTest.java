@@ -43,7 +43,7 @@ class RequestsModeTest {
     }
 
     /** Runs a class as a build tool would, and returns the messages of its failures. */
-    private static List<String> run(Class<?> tests, String... options) {
+    static List<String> run(Class<?> tests, String... options) {
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClass(tests))
                 .configurationParameter("sim.all", "requests");
@@ -70,7 +70,7 @@ class RequestsModeTest {
         return CONSOLE.toString(StandardCharsets.UTF_8);
     }
 
-    private static String summary() throws IOException {
+    static String summary() throws IOException {
         return Files.readString(Path.of("target/sim/summary.txt"));
     }
 

@@ -9,7 +9,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,28 +22,19 @@ import org.jspecify.annotations.Nullable;
 final class Database {
     final Dialect dialect;
     final List<TableSchema> tables;
+    final String url;
     private final DataSource source;
 
-    private Database(DataSource source, Dialect dialect, List<TableSchema> tables) {
-        this.source = source;
-        this.dialect = dialect;
-        this.tables = tables;
+    /** Uses a connection, and returns a result. */
+    interface Work<T> {
+        T perform(Connection connection) throws SQLException;
     }
 
-    /** Returns each database once, even if several data sources lead to it. */
-    static List<Database> allOf(List<DataSource> sources) throws SQLException, NotCheckableException {
-        Map<String, Database> byUrl = new LinkedHashMap<>();
-        for (DataSource source : sources) {
-            try (Connection connection = source.getConnection()) {
-                Dialect dialect = Dialect.of(connection.getMetaData());
-                String url = connection.getMetaData().getURL().replaceFirst("[;?].*", "");
-                if (!byUrl.containsKey(url)) {
-                    String prefix = byUrl.isEmpty() ? "" : "db" + (byUrl.size() + 1) + ".";
-                    byUrl.put(url, new Database(source, dialect, TableSchema.allOf(connection, prefix)));
-                }
-            }
-        }
-        return List.copyOf(byUrl.values());
+    Database(DataSource source, String url, Dialect dialect, List<TableSchema> tables) {
+        this.source = source;
+        this.url = url;
+        this.dialect = dialect;
+        this.tables = tables;
     }
 
     /** The rows of a table, in no particular order. Each has a value for each of the table's columns. */
@@ -64,25 +54,43 @@ final class Database {
         }
     }
 
-    /** Returns the rows in the order of {@link #tables}. */
-    List<Rows> read() throws SQLException {
-        List<Rows> all = new ArrayList<>();
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement()) {
-            for (TableSchema table : tables) {
-                all.add(read(statement, table));
+    /** A data source can select its database by the state of the calling thread. The rows of one database must never be written to another one. */
+    <T> T withAutoCommit(Work<T> work) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            if (!ConnectionUsage.urlOf(connection).equals(url)) {
+                throw new SQLException("A data source selects another database outside the request.");
             }
-            if (!connection.getAutoCommit()) {
-                connection.rollback();
+            boolean autoCommit = connection.getAutoCommit();
+            connection.setAutoCommit(true);
+            try {
+                return work.perform(connection);
+            } finally {
+                connection.setAutoCommit(autoCommit);
+            }
+        }
+    }
+
+    /** Returns the committed rows in the order of {@link #tables}. */
+    List<Rows> read() throws SQLException {
+        return withAutoCommit(this::read);
+    }
+
+    /** Returns the rows that a connection sees. */
+    List<Rows> read(Connection connection) throws SQLException {
+        List<Rows> all = new ArrayList<>();
+        LargeObjects objects = new LargeObjects(connection, dialect);
+        try (Statement statement = connection.createStatement()) {
+            for (TableSchema table : tables) {
+                all.add(read(statement, table, objects));
             }
         }
         return all;
     }
 
-    private Rows read(Statement statement, TableSchema table) throws SQLException {
+    private Rows read(Statement statement, TableSchema table, LargeObjects objects) throws SQLException {
         List<List<@Nullable Object>> rows = new ArrayList<>();
-        try (ResultSet result =
-                statement.executeQuery("SELECT " + join(table.columns(), Column::sql, ", ") + " FROM " + table.sql())) {
+        try (ResultSet result = statement.executeQuery(
+                "SELECT " + join(table.columns(), Column::sql, ", ") + " FROM " + table.ownRows())) {
             while (result.next()) {
                 List<@Nullable Object> row = new ArrayList<>();
                 for (Column column : table.columns()) {
@@ -91,32 +99,39 @@ final class Database {
                 rows.add(row);
             }
         }
+        objects.resolve(table.columns(), rows);
         return new Rows(table, rows);
     }
 
     /** Replaces the rows that differ. Both lists come from {@link #read}. */
     void restore(List<Rows> wanted, List<Rows> current) throws SQLException {
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement()) {
-            boolean autoCommit = connection.getAutoCommit();
-            connection.setAutoCommit(true);
-            statement.execute(dialect.suspendForeignKeys);
-            try {
-                for (int index = 0; index < tables.size(); index++) {
-                    if (!wanted.get(index).isSameAs(current.get(index))) {
-                        restore(connection, wanted.get(index), current.get(index));
+        withAutoCommit(connection -> {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(dialect.suspendForeignKeys);
+                try {
+                    for (int index = 0; index < tables.size(); index++) {
+                        if (!wanted.get(index).isSameAs(current.get(index))) {
+                            restore(connection, wanted.get(index), current.get(index));
+                        }
                     }
+                } finally {
+                    statement.execute(dialect.resumeForeignKeys);
                 }
-            } finally {
-                statement.execute(dialect.resumeForeignKeys);
-                connection.setAutoCommit(autoCommit);
             }
-        }
+            return wanted;
+        });
     }
 
     private void restore(Connection connection, Rows wanted, Rows current) throws SQLException {
         TableSchema table = wanted.table;
-        String delete = "DELETE FROM " + table.sql();
+        for (List<@Nullable Object> row : wanted.without(current)) {
+            for (Object value : row) {
+                if (value instanceof LargeObjects.Value object) {
+                    object.restore(connection);
+                }
+            }
+        }
+        String delete = "DELETE FROM " + table.ownRows();
         String insert = "INSERT INTO " + table.sql() + " (" + join(table.columns(), Column::sql, ", ") + ")"
                 + dialect.overridingKeys(connection) + " VALUES ("
                 + join(table.columns(), dialect::placeholder, ", ") + ")";

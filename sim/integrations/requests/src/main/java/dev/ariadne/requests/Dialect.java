@@ -48,6 +48,11 @@ enum Dialect {
         };
     }
 
+    String quoted(String name) {
+        String quote = this == MYSQL ? "`" : "\"";
+        return quote + name.replace(quote, quote + quote) + quote;
+    }
+
     /** Returns the words with which an insertion sets a key that the database normally generates. */
     String overridingKeys(Connection connection) throws SQLException {
         boolean isNeeded =
@@ -61,7 +66,8 @@ enum Dialect {
         if (this == POSTGRES || type.typeName().equalsIgnoreCase("UUID")) {
             return row.getString(column);
         }
-        switch (type.jdbcType()) {
+        // MySQL's driver would turn a year into a date, which the server rejects.
+        switch (type.typeName().equalsIgnoreCase("YEAR") ? Types.BIT : type.jdbcType()) {
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB, Types.JAVA_OBJECT -> {
                 byte[] bytes = row.getBytes(column);
                 return bytes == null ? null : new Bytes(HexFormat.of().formatHex(bytes));
@@ -87,7 +93,8 @@ enum Dialect {
 
     void bind(PreparedStatement statement, int index, @Nullable Object value) throws SQLException {
         if (this == POSTGRES) {
-            statement.setObject(index, value, Types.OTHER); // the server parses the text as the type of its column
+            // The server parses the text as the type of its column.
+            statement.setObject(index, value instanceof LargeObjects.Value object ? object.oid() : value, Types.OTHER);
         } else if (value instanceof Bytes bytes) {
             statement.setBytes(index, HexFormat.of().parseHex(bytes.hex));
         } else {

@@ -118,7 +118,8 @@ final class Execution {
         hasIntervened |= fails;
         List<StackTraceElement> stack = keepsStacks ? List.of(new Throwable().getStackTrace()) : List.of();
         long nanos = LATEST_NANOS.updateAndGet(latest -> Math.max(latest + 1, System.nanoTime()));
-        statements.add(new Statement(nanos, sql, writes, commits, fails ? Fault.RESET : Fault.NONE, OptionalLong.empty(), false, stack));
+        statements.add(new Statement(
+                nanos, sql, writes, commits, fails ? Fault.RESET : Fault.NONE, OptionalLong.empty(), false, stack));
         return fails;
     }
 

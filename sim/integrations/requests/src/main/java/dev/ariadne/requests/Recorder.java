@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -22,12 +23,22 @@ public final class Recorder {
     private final RequestRun run;
     private final Service service;
 
-    /** @param before null unless the search has selected the call */
+    /** @param selected null unless the search has selected the call */
     private record Recorded(
             Recorder recorder,
             CallId id,
             Request request,
-            @Nullable Snapshot before) {}
+            @Nullable Selected selected) {}
+
+    /** Supplies the rows before a call, or says why they are not available. */
+    private interface Start {
+        Snapshot rows() throws NotCheckableException;
+    }
+
+    /**
+     * @param urls the databases that the thread of the original request has used
+     */
+    private record Selected(Start start, Set<String> urls) {}
 
     /** @param run exists only on a simulated machine, so nothing is ever recorded or replayed on a plain JVM */
     public Recorder(RequestRun run, Service service) {
@@ -53,8 +64,8 @@ public final class Recorder {
     /** @param handler handles the request, and returns the status of its response */
     public void record(Request request, Callable<Integer> handler) throws Exception {
         CallId id = run.nextCallOf(request.endpoint());
-        boolean rollsBack = service.isInTransaction();
-        Snapshot before = !rollsBack && run.isSelected(id) ? readRows(id) : null;
+        Start start = run.isSelected(id) ? readRows() : null;
+        ConnectionUsage.takeUrls();
         Execution original = new Execution(Execution.Intervention.NONE, /* keepsStacks= */ false);
         try {
             original.perform(handler);
@@ -64,42 +75,57 @@ public final class Recorder {
                     .map(Statement::sql)
                     .distinct()
                     .toList();
-            run.observe(new Call(id, obstacleOf(original, rollsBack), writes));
-            CALLS.add(new Recorded(this, id, request, original.isAcknowledged() ? before : null));
+            Set<String> urls = ConnectionUsage.takeUrls();
+            Call.Obstacle obstacle = obstacleOf(original);
+            run.observe(new Call(id, obstacle, writes));
+            CALLS.add(new Recorded(
+                    this,
+                    id,
+                    request,
+                    start != null && obstacle == Call.Obstacle.NONE ? new Selected(start, urls) : null));
         }
     }
 
-    private static Call.Obstacle obstacleOf(Execution original, boolean rollsBack) {
-        if (!original.isAcknowledged()) {
-            return Call.Obstacle.REJECTED;
-        } else if (rollsBack) {
-            return Call.Obstacle.ROLLED_BACK;
+    /** Only a replay shows whether a call writes. It may write through a query, in another thread, or at a commit that its test prevents. */
+    private Call.Obstacle obstacleOf(Execution original) {
+        if (service.dataSources().isEmpty()) {
+            return service.mocks().isEmpty() ? Call.Obstacle.NO_DATA_SOURCE : Call.Obstacle.MOCKED;
         }
-        return original.commits().isEmpty() ? Call.Obstacle.NO_WRITE : Call.Obstacle.NONE;
+        return original.isAcknowledged() ? Call.Obstacle.NONE : Call.Obstacle.REJECTED;
     }
 
-    private @Nullable Snapshot readRows(CallId id) {
+    private Start readRows() {
+        String reason;
         try {
-            return new Snapshot(Database.allOf(service.dataSources()));
+            Snapshot rows = Snapshot.of(service);
+            return () -> rows;
         } catch (NotCheckableException e) {
-            run.conclude(Conclusion.notChecked(id, String.valueOf(e.getMessage())));
+            reason = String.valueOf(e.getMessage());
         } catch (SQLException | RuntimeException e) {
-            run.conclude(Conclusion.notChecked(id, "The rows cannot be read: " + e));
+            reason = "The rows cannot be read: " + e;
         }
-        return null;
+        NotCheckableException failure = new NotCheckableException(reason);
+        return () -> {
+            throw failure;
+        };
+    }
+
+    /** Returns whether a selected call cannot be explored yet, because the transaction of its test is still open. */
+    public static boolean awaitsEndOfTransaction() {
+        return CALLS.stream().anyMatch(call -> call.selected != null && call.recorder.service.isInTransaction());
     }
 
     /** Explores the selected calls of the test that has just ended. The calls of a test with an open transaction wait for the next invocation. */
     public static void endTest() throws InterruptedException {
         List<Recorded> calls = new ArrayList<>(CALLS);
-        if (calls.stream().anyMatch(call -> call.recorder.service.isInTransaction())) {
+        if (awaitsEndOfTransaction()) {
             return;
         }
         CALLS.clear();
         for (int index = 0; index < calls.size(); index++) {
             Recorded call = calls.get(index);
-            while (call.before != null && call.recorder.run.begin(call.id)) {
-                call.recorder.explore(call, call.before, neighboursOf(calls, index));
+            while (call.selected != null && call.recorder.run.begin(call.id)) {
+                call.recorder.explore(call, call.selected, neighboursOf(calls, index));
             }
         }
     }
@@ -115,22 +141,37 @@ public final class Recorder {
                 .toList();
     }
 
-    private void explore(Recorded call, Snapshot before, List<Request> neighbours) throws InterruptedException {
+    private void explore(Recorded call, Selected selected, List<Request> neighbours) throws InterruptedException {
         Conclusion conclusion;
         try {
+            Snapshot before = selected.start.rows();
+            if (!selected.urls.stream().allMatch(before::covers)) {
+                throw new NotCheckableException(
+                        "It uses a database that its data source selects only during the request.");
+            }
             Snapshot end = before.readAgain();
+            List<KeyCounters> counters = before.advanceCounters();
             try {
                 Bench bench = new Bench(run, service, before);
                 conclusion = new Explorer(run, call.id, call.request, bench).explore(neighbours);
             } finally {
                 end.restore(); // later tests may need the rows of this one
+                for (KeyCounters each : counters) {
+                    each.rewind();
+                }
                 service.clearCaches();
             }
         } catch (NotCheckableException e) {
-            conclusion = Conclusion.notChecked(call.id, String.valueOf(e.getMessage()));
+            conclusion =
+                    Conclusion.notChecked(call.id, e.getMessage() + (selected.urls.isEmpty() ? describeMocks() : ""));
         } catch (SQLException | RuntimeException e) {
             conclusion = Conclusion.notChecked(call.id, "The rows or the caches cannot be restored: " + e);
         }
         run.conclude(conclusion);
+    }
+
+    private String describeMocks() {
+        List<String> mocks = service.mocks();
+        return mocks.isEmpty() ? "" : " Its test mocks " + String.join(", ", mocks) + ".";
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.requests;
 
 import dev.ariadne.requests.Database.Rows;
 import dev.ariadne.sim.effects.Table;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,15 +15,47 @@ final class Snapshot {
     private final Map<Database, List<Rows>> byDatabase = new LinkedHashMap<>();
     private @Nullable List<Table> tables;
 
-    Snapshot(List<Database> databases) throws SQLException {
+    /** @param transactions the connections whose uncommitted rows count, by the URLs of their databases */
+    private Snapshot(List<Database> databases, Map<String, Connection> transactions) throws SQLException {
         for (Database database : databases) {
-            byDatabase.put(database, database.read());
+            Connection transaction = transactions.get(database.url);
+            byDatabase.put(database, transaction == null ? database.read() : database.read(transaction));
         }
     }
 
-    /** Reads the same databases again. */
+    /** Reads the rows that the current thread sees. They include those of a transaction that its test will roll back. */
+    static Snapshot of(Service service) throws SQLException, NotCheckableException {
+        Map<String, Connection> transactions = Map.of();
+        if (service.isInTransaction()) {
+            try {
+                service.flush();
+            } catch (RuntimeException e) {
+                throw new NotCheckableException(
+                        "The pending changes of its test's transaction cannot be flushed: " + e);
+            }
+            transactions = ConnectionUsage.transactions();
+        }
+        return new Snapshot(DatabaseFinder.allOf(service, transactions), transactions);
+    }
+
+    /** Reads the committed rows of the same databases. */
     Snapshot readAgain() throws SQLException {
-        return new Snapshot(List.copyOf(byDatabase.keySet()));
+        return new Snapshot(List.copyOf(byDatabase.keySet()), Map.of());
+    }
+
+    boolean covers(String url) {
+        return byDatabase.keySet().stream().anyMatch(database -> database.url.equals(url));
+    }
+
+    /** Keeps the generated keys of the replays clear of this snapshot's keys, and returns the previous state of the counters. */
+    List<KeyCounters> advanceCounters() throws SQLException {
+        List<KeyCounters> all = new ArrayList<>();
+        for (Map.Entry<Database, List<Rows>> entry : byDatabase.entrySet()) {
+            KeyCounters counters = new KeyCounters(entry.getKey());
+            counters.skipKeysOf(entry.getValue());
+            all.add(counters);
+        }
+        return all;
     }
 
     /** Makes the databases contain the rows of this snapshot. */

@@ -10,8 +10,11 @@
  *       while another one runs, or fails a request between its commits. The check of effects compares the rows.
  * </ol>
  *
- * <p>Sequences are not restored, because the service may have reserved their values in memory. Generated keys therefore differ between two equal
- * runs, which is also how the comparison recognizes them.
+ * <p>Sequences are not restored between experiments, because the service may have reserved their values in memory. Generated keys therefore differ
+ * between two equal runs, which is also how the comparison recognizes them.
+ *
+ * <p>If a test rolls back its transaction, the recorder reads the rows through that transaction's connection. After the rollback, the experiments
+ * commit those rows. The recorder finally restores the rows and the counters that the test has left.
  */
 @Internal
 @NullMarked

@@ -11,9 +11,10 @@ public record Call(CallId id, Obstacle obstacle, List<String> writes) {
     /** Says why a call cannot be replayed. If the calls of an endpoint have several obstacles, the summary names the first one. */
     public enum Obstacle {
         NONE(""),
-        ROLLED_BACK("Its test rolls back its transaction."),
+        MOCKED("Its test uses mocks instead of a database."),
+        NO_DATA_SOURCE("The application context of its test has no data source."),
         MULTIPART("Multipart requests are not replayed."),
-        NO_WRITE("Its calls commit no write through a data source, in the thread of the request."),
+        INTERCEPTED("An interceptor stops its calls before they reach the handler."),
         REJECTED("The service rejects its calls in the tests.");
 
         public final String reason;

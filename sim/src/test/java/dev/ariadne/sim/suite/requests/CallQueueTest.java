@@ -20,7 +20,7 @@ class CallQueueTest {
                         call("fills 3 POST /seats", Obstacle.NONE, "insert"),
                         call("fills 4 POST /seats", Obstacle.REJECTED, "insert"),
                         call("moves 1 POST /seats", Obstacle.NONE, "update"),
-                        call("deletes 1 DELETE /seats", Obstacle.ROLLED_BACK, "delete"),
+                        call("deletes 1 DELETE /seats", Obstacle.MULTIPART, "delete"),
                         call("pays 1 POST /payment", Obstacle.NONE, "insert")),
                 any -> true);
 

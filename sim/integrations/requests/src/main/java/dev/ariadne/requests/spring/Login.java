@@ -47,8 +47,10 @@ record Login(Optional<Object> securityContext, Optional<Object> subject) {
         Optional<Object> login = securityContext.flatMap(own -> SECURITY_CONTEXT.call(own, "getAuthentication"));
         return List.of(
                 login.map(user -> ((Principal) user).getName()),
-                login.flatMap(user -> AUTHENTICATION.call(user, "getAuthorities")).map(String::valueOf),
-                subject.map(user -> ((Subject) user).getPrincipals().stream().map(Principal::getName).toList()));
+                login.flatMap(user -> AUTHENTICATION.call(user, "getAuthorities"))
+                        .map(String::valueOf),
+                subject.map(user -> ((Subject) user)
+                        .getPrincipals().stream().map(Principal::getName).toList()));
     }
 
     /** Performs a task as this user. The current thread must end with the task, because it keeps the security context. */

@@ -1,16 +1,20 @@
 package dev.ariadne.requests.spring;
 
 import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.mock.web.MockServletConfig;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.mvc.condition.AbstractRequestCondition;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
@@ -27,6 +31,22 @@ final class MvcEndpoints {
             if (all.stream().filter(other -> other.route.equals(route)).count() == 1) {
                 return route;
             }
+            boolean needsVersion = all.stream()
+                            .filter(other -> other.withConditions().equals(withConditions()))
+                            .count()
+                    > 1;
+            return withConditions() + (needsVersion ? version() : "");
+        }
+
+        /** Mappings have versions since Spring 7. */
+        private String version() {
+            return Optional.ofNullable(ReflectionUtils.findMethod(RequestMappingInfo.class, "getVersionCondition"))
+                    .map(method -> (AbstractRequestCondition<?>) ReflectionUtils.invokeMethod(method, info))
+                    .map(condition -> describe("version", condition))
+                    .orElse("");
+        }
+
+        private String withConditions() {
             return route
                     + describe("params", info.getParamsCondition())
                     + describe("headers", info.getHeadersCondition())
@@ -57,7 +77,13 @@ final class MvcEndpoints {
     }
 
     /** Returns the name of the endpoint that a request has reached. */
-    String nameOf(String route, HandlerMethod handler) {
+    String nameOf(HttpServletRequest request, Object anyHandler) {
+        String route = request.getMethod() + " "
+                + Objects.requireNonNullElse(
+                        request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE), request.getRequestURI());
+        if (!(anyHandler instanceof HandlerMethod handler)) {
+            return route;
+        }
         List<Mapping> all = mappings();
         return all.stream()
                 .filter(mapping -> mapping.route.equals(route)

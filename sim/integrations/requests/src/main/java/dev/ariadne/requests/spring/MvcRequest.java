@@ -31,6 +31,7 @@ final class MvcRequest implements Request {
     private static final Pattern OF_DISPATCH =
             Pattern.compile("(org\\.(springframework|apache|eclipse)|jakarta|io\\.undertow)\\..*");
 
+    final Roles roles;
     private final String endpoint;
     private final MvcEndpoints endpoints;
 
@@ -45,28 +46,37 @@ final class MvcRequest implements Request {
             MvcEndpoints endpoints,
             MockHttpServletRequest template,
             Map<String, String> variables,
-            Login login) {
+            Login login,
+            Roles roles) {
         this.endpoint = endpoint;
         this.endpoints = endpoints;
         this.template = template;
         this.variables = variables;
         this.login = login;
+        this.roles = roles;
     }
 
     /** Consumes the body of a request. */
     static MvcRequest of(HttpServletRequest request, String endpoint, MvcEndpoints endpoints) throws IOException {
-        MockHttpServletRequest template = copyOf(request, header -> true); // this parses the body of a form
+        Roles roles = new Roles(request);
+        MockHttpServletRequest template = copyOf(request, roles, header -> true); // this parses the body of a form
         template.setContent(request.getInputStream().readAllBytes());
         Map<String, String> variables = new LinkedHashMap<>();
         if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> found) {
             found.forEach((name, value) -> variables.put(name.toString(), value.toString()));
         }
-        return new MvcRequest(endpoint, endpoints, template, variables, Login.current());
+        return new MvcRequest(endpoint, endpoints, template, variables, Login.current(), roles);
     }
 
-    private static MockHttpServletRequest copyOf(HttpServletRequest request, Predicate<String> keepsHeader) {
+    private static MockHttpServletRequest copyOf(
+            HttpServletRequest request, Roles roles, Predicate<String> keepsHeader) {
         MockHttpServletRequest copy =
-                new MockHttpServletRequest(request.getServletContext(), request.getMethod(), request.getRequestURI());
+                new MockHttpServletRequest(request.getServletContext(), request.getMethod(), request.getRequestURI()) {
+                    @Override
+                    public boolean isUserInRole(String role) {
+                        return roles.contains(role);
+                    }
+                };
         copy.setScheme(request.getScheme());
         copy.setServerName(request.getServerName());
         copy.setServerPort(request.getServerPort());
@@ -77,6 +87,8 @@ final class MvcRequest implements Request {
         copy.setQueryString(request.getQueryString());
         copy.setParameters(request.getParameterMap());
         copy.setUserPrincipal(request.getUserPrincipal());
+        copy.setRemoteUser(request.getRemoteUser());
+        copy.setAuthType(request.getAuthType());
         copy.setCookies(Objects.requireNonNullElse(request.getCookies(), new Cookie[0]));
         for (String name : Collections.list(request.getHeaderNames())) {
             if (keepsHeader.test(name) && !name.equalsIgnoreCase("Cookie")) {
@@ -118,7 +130,11 @@ final class MvcRequest implements Request {
     @Override
     public RequestIdentity identity() {
         Map<String, Object> parts = new LinkedHashMap<>();
-        parts.put("login", List.of(login.identity(), Optional.ofNullable(template.getUserPrincipal()).map(Principal::getName)));
+        parts.put(
+                "login",
+                List.of(
+                        login.identity(),
+                        Optional.ofNullable(template.getUserPrincipal()).map(Principal::getName)));
         parts.put("host", template.getServerName());
         parts.put("address", template.getRemoteAddr());
         parts.put("body", ByteBuffer.wrap(body())); // the text loses the bytes that are not UTF-8
@@ -137,12 +153,12 @@ final class MvcRequest implements Request {
     @Override
     public Callable<Response> sender() {
         DispatcherServlet dispatcher = endpoints.dispatcher();
-        MockHttpServletRequest request = copyOf(template, header -> true);
+        MockHttpServletRequest request = copyOf(template, roles, header -> true);
         request.setContent(body());
         return () -> {
             MockHttpServletResponse response = new MockHttpServletResponse();
             int status = login.perform(() -> {
-                dispatcher.service(request, response);
+                AsyncDispatch.complete(dispatcher, request, response);
                 return response.getStatus();
             });
             String body = new String(response.getContentAsByteArray(), StandardCharsets.ISO_8859_1);
@@ -154,7 +170,8 @@ final class MvcRequest implements Request {
     public List<Request> deletions() {
         List<Request> requests = new ArrayList<>();
         for (Deletions.Deletion deletion : new Deletions(endpoint, variables, text()).among(endpoints.handlers())) {
-            MockHttpServletRequest request = copyOf(template, header -> !header.matches("(?i)content-.*|accept"));
+            MockHttpServletRequest request =
+                    copyOf(template, roles, header -> !header.matches("(?i)content-.*|accept"));
             request.setMethod("DELETE");
             if (template.getPathInfo() == null && !template.getServletPath().isEmpty()) {
                 request.setServletPath(deletion.path());
@@ -166,7 +183,7 @@ final class MvcRequest implements Request {
             deletion.requiredTexts().stream()
                     .filter(name -> request.getParameter(name) == null)
                     .forEach(name -> request.setParameter(name, "test"));
-            requests.add(new MvcRequest(deletion.endpoint(), endpoints, request, Map.of(), login));
+            requests.add(new MvcRequest(deletion.endpoint(), endpoints, request, Map.of(), login, roles));
         }
         return requests;
     }

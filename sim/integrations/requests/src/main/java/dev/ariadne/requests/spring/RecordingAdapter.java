@@ -23,10 +23,13 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.mock.web.DelegatingServletInputStream;
 import org.springframework.web.context.WebApplicationContext;
-import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.HandlerAdapter;
-import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerRequest;
+import org.springframework.web.servlet.handler.MappedInterceptor;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
 /**
@@ -34,6 +37,9 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  * real port, after the filters and the login. It leaves the handling to the adapter that the dispatcher would otherwise use.
  */
 final class RecordingAdapter implements HandlerAdapter, Ordered {
+    /** Marks a request that has been noted. The prefix keeps the attribute out of the copies. */
+    private static final String NOTED = DispatcherServlet.class.getName() + ".NOTED_BY_ARIADNE";
+
     private final WebApplicationContext context;
     private final MvcEndpoints endpoints;
     private final Recorder recorder;
@@ -52,6 +58,12 @@ final class RecordingAdapter implements HandlerAdapter, Ordered {
                     && beans.getBeanNamesForType(RequestMappingHandlerAdapter.class, true, false).length > 0) {
                 RecordingAdapter adapter = new RecordingAdapter(web, recorder);
                 beans.registerSingleton(RecordingAdapter.class.getName(), adapter);
+                RejectionRecording rejections = new RejectionRecording(adapter.endpoints, recorder);
+                beans.registerSingleton(
+                        RejectionRecording.class.getName() + ".interceptor", new MappedInterceptor(null, rejections));
+                if (beans.getBeanNamesForType(HandlerExceptionResolver.class, true, false).length > 0) {
+                    beans.registerSingleton(RejectionRecording.class.getName(), rejections);
+                }
                 context.addApplicationListener(event -> {
                     if (event instanceof ContextRefreshedEvent) {
                         recorder.declare(adapter.endpoints.writes());
@@ -68,7 +80,7 @@ final class RecordingAdapter implements HandlerAdapter, Ordered {
 
     @Override
     public boolean supports(Object handler) {
-        return handler instanceof HandlerMethod && adapterFor(handler).isPresent();
+        return adapterFor(handler).isPresent();
     }
 
     private Optional<HandlerAdapter> adapterFor(Object handler) {
@@ -83,44 +95,64 @@ final class RecordingAdapter implements HandlerAdapter, Ordered {
         return known.stream().filter(adapter -> adapter.supports(handler)).findFirst();
     }
 
-    /** Spring's own adapter for controllers also returns -1. */
     @Override
     @SuppressWarnings("deprecation") // Spring 6 requires the method
     public long getLastModified(HttpServletRequest request, Object handler) {
-        return -1;
+        return adapterFor(handler).orElseThrow().getLastModified(request, handler);
+    }
+
+    /** Returns whether a request is a test's write that has not been noted. The caller must then note it. */
+    static boolean claim(HttpServletRequest request) {
+        if (Recorder.isInRequest()
+                || request.getDispatcherType() != DispatcherType.REQUEST
+                || !MvcEndpoints.isWrite(request.getMethod())
+                || request.getAttribute(NOTED) != null) {
+            return false;
+        }
+        request.setAttribute(NOTED, true);
+        return true;
     }
 
     @Override
     public @Nullable ModelAndView handle(HttpServletRequest request, HttpServletResponse response, Object handler)
             throws Exception {
         HandlerAdapter adapter = adapterFor(handler).orElseThrow();
-        if (Recorder.isInRequest()
-                || request.getDispatcherType() != DispatcherType.REQUEST
-                || !MvcEndpoints.isWrite(request.getMethod())) {
+        if (!claim(request)) {
             return adapter.handle(request, response, handler);
         }
-        String route = request.getMethod() + " " + request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
-        String endpoint = endpoints.nameOf(route, (HandlerMethod) handler);
+        String endpoint = endpoints.nameOf(request, handler);
         if (String.valueOf(request.getContentType()).startsWith("multipart/")) {
             recorder.skip(endpoint, Call.Obstacle.MULTIPART);
             return adapter.handle(request, response, handler);
         }
         MvcRequest copy = MvcRequest.of(request, endpoint, endpoints);
         AtomicReference<@Nullable ModelAndView> view = new AtomicReference<>();
+        Recorded recorded = new Recorded(request, copy);
+        if (request.getAttribute(RouterFunctions.REQUEST_ATTRIBUTE) instanceof ServerRequest routed) {
+            request.setAttribute(
+                    RouterFunctions.REQUEST_ATTRIBUTE, ServerRequest.create(recorded, routed.messageConverters()));
+        }
         recorder.record(copy, () -> {
-            view.set(adapter.handle(new WithBody(request, copy.body()), response, handler));
+            view.set(adapter.handle(recorded, response, handler));
             return response.getStatus();
         });
         return view.get();
     }
 
-    /** Supplies the body again, which the recording has consumed. */
-    private static final class WithBody extends HttpServletRequestWrapper {
+    /** Supplies the body again, which the recording has consumed, and notes the roles that the handler queries. */
+    private static final class Recorded extends HttpServletRequestWrapper {
         private final ServletInputStream body;
+        private final Roles roles;
 
-        WithBody(HttpServletRequest request, byte[] bytes) {
+        Recorded(HttpServletRequest request, MvcRequest copy) {
             super(request);
-            body = new DelegatingServletInputStream(new ByteArrayInputStream(bytes));
+            body = new DelegatingServletInputStream(new ByteArrayInputStream(copy.body()));
+            roles = copy.roles;
+        }
+
+        @Override
+        public boolean isUserInRole(String role) {
+            return roles.note(role);
         }
 
         @Override

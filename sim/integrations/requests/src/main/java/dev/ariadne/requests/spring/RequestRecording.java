@@ -12,6 +12,7 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
+import org.springframework.test.context.transaction.TestTransaction;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -19,8 +20,8 @@ import org.springframework.util.ClassUtils;
  * this listener there, so its presence on the class path can change the hashes of saved plans.
  */
 final class RequestRecording implements ContextCustomizerFactory, TestExecutionListener, Ordered {
-    /** Listeners end a test in descending order. This one follows the rollback of a test's transaction, and precedes {@code @DirtiesContext}. */
-    private static final int ORDER = 3_500;
+    /** Listeners end a test in descending order. This one follows the application's own listeners, and precedes the reset of the mocks. */
+    private static final int ORDER = LOWEST_PRECEDENCE - 99;
 
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
@@ -50,14 +51,20 @@ final class RequestRecording implements ContextCustomizerFactory, TestExecutionL
         return ORDER;
     }
 
-    /** The test's mocks still have their stubs at this point. */
     @Override
     public void afterTestExecution(TestContext test) throws InterruptedException {
         Recorder.endTest();
     }
 
+    /** Spring would reset the mocks before it ends a test's transaction, so the transaction ends here. The remaining listeners get a new one. */
     @Override
     public void afterTestMethod(TestContext test) throws InterruptedException {
-        Recorder.endTest();
+        if (Recorder.awaitsEndOfTransaction() && TestTransaction.isActive()) {
+            TestTransaction.end();
+            Recorder.endTest();
+            TestTransaction.start();
+        } else {
+            Recorder.endTest();
+        }
     }
 }
