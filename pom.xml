@@ -50,7 +50,7 @@
   </modules>
 
   <properties>
-    <!-- The https address of the public repository. A release needs it; see docs/releasing.md. -->
+    <!-- The https address of the public repository. A release needs it; see .ci/release/README.md. -->
     <repository.url></repository.url>
 
     <maven.compiler.source>17</maven.compiler.source>

@@ -1,4 +1,4 @@
-# docs/releasing.md lists the secrets and the settings that this workflow needs.
+# .ci/release/README.md lists the secrets and the settings that this workflow needs.
 name: release
 on:
   push:

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The project of docs/tutorial.md, whose test fails. -->
+<!-- The register of docs/guide.md, whose test fails. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>tutorial</groupId>

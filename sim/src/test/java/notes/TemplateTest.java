@@ -32,36 +32,38 @@ class TemplateTest {
                 .isEqualTo(code("sim/src/test/java/notes/NoteClient.java"));
     }
 
+    /** The script {@code .ci/checks/template} runs the guide's first block, and {@code TutorialTest} checks the later ones. */
     @Test
-    void the_docs_show_its_code() throws IOException {
-        String template = unspaced(Files.readString(top.resolve("template/src/main/java/notes/NoteServer.java"))
-                + Files.readString(top.resolve("template/src/test/java/notes/NoteServerTest.java")));
-        assertThat(javaOf("docs/first-test.md"))
-                .isNotEmpty()
-                .allSatisfy(block -> assertThat(template).contains(block));
+    void the_guide_shows_the_template_its_fix_and_a_workload() throws IOException {
+        List<String> blocks = javaOf("docs/guide.md");
+        assertThat(unspaced(Files.readString(top.resolve("template/src/test/java/notes/NoteServerTest.java"))))
+                .contains(blocks.get(1));
+        assertThat(blocks.get(2)).isEqualTo(unspaced(FIX));
+        assertThat(example("notes/PowerLossTest.java")).contains(blocks.get(3));
     }
 
     @Test
-    void the_readme_shows_the_code_of_its_example() throws IOException {
-        Path test = top.resolve("scenarios/examples/workloads/src/test/java/notes/PowerLossTest.java");
-        String code = unspaced(Files.readString(test));
-        assertThat(javaOf("README.md"))
-                .singleElement()
-                .satisfies(block -> assertThat(code).contains(block));
+    void the_readme_shows_the_code_of_its_examples() throws IOException {
+        List<String> blocks = javaOf("README.md");
+        assertThat(blocks).hasSize(2);
+        assertThat(javaOf("docs/guide.md").get(0)).contains(blocks.get(0));
+        assertThat(example("notes/PowerLossTest.java")).contains(blocks.get(1));
+    }
+
+    /** {@code RequestsModeTest} compares the README's finding with a real report. */
+    @Test
+    void the_guide_shows_the_request_race_of_the_readme() throws IOException {
+        String readme = Files.readString(top.resolve("README.md"));
+        int start = readme.indexOf("Wrong data");
+        assertThat(top.resolve("docs/guide.md"))
+                .content()
+                .contains(readme.substring(start, readme.indexOf("```", start)));
     }
 
     @Test
-    void the_workload_guide_shows_the_code_of_the_examples() throws IOException {
-        Path sources = top.resolve("scenarios/examples/workloads/src");
-        String guide = Files.readString(top.resolve("docs/workloads.md"));
-        for (String file : List.of(
-                "main/java/echo/EchoClient.java",
-                "test/java/echo/EchoClientTest.java",
-                "test/java/shop/ShopTest.java",
-                "test/java/notes/NoteWorkloadTest.java")) {
-            String code = Files.readString(sources.resolve(file));
-            assertThat(guide).containsIgnoringWhitespaces(code.substring(code.indexOf("import ")));
-        }
+    void the_page_on_scripts_shows_the_code_of_its_example() throws IOException {
+        assertThat(example("shop/ShopTest.java"))
+                .contains(javaOf("docs/http-scripts.md").get(0));
     }
 
     @Test
@@ -74,11 +76,14 @@ class TemplateTest {
     }
 
     @Test
-    void the_orders_guide_shows_the_test_which_has_at_most_40_lines() throws IOException {
+    void the_test_of_the_orders_example_has_at_most_40_lines() throws IOException {
         String test = Files.readString(top.resolve("scenarios/examples/orders/src/test/java/orders/OrdersTest.java"));
         assertThat(test.lines()).hasSizeLessThanOrEqualTo(40);
         assertThat(test).doesNotContainIgnoringCase("bug");
-        assertThat(unspaced(test)).contains(javaOf("docs/spring-boot.md").get(0));
+    }
+
+    private String example(String test) throws IOException {
+        return unspaced(Files.readString(top.resolve("scenarios/examples/workloads/src/test/java/" + test)));
     }
 
     /** Returns the Java blocks of a page, without imports and whitespace. */

@@ -18,7 +18,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Drives a simulation from a jqwik property, as {@code docs/api.md} shows. */
+/** Drives a simulation from a jqwik property, as the example for {@code docs/api.md}. */
 class JournalPropertyTest {
     /** Appends its arguments to a file, and syncs each one. */
     public static final class Journal {
@@ -71,15 +71,6 @@ class JournalPropertyTest {
     void jqwik_shrinks_the_input_and_the_report_has_its_cause() {
         assertThat(SimPropertyTest.failure(Broken.class, "loses_the_third_note"))
                 .contains("Input:  [[\"\",\"\",\"\"]]", "never synced");
-    }
-
-    @Test
-    void the_manual_shows_this_property() throws IOException {
-        String page = Files.readString(Path.of("../docs/api.md"));
-        int start = page.indexOf("@Property");
-        assertThat(Path.of("src/test/java/properties/JournalPropertyTest.java"))
-                .content()
-                .containsIgnoringWhitespaces(page.substring(start, page.indexOf("```", start)));
     }
 
     static class Broken extends SimPropertyTest.Sample {

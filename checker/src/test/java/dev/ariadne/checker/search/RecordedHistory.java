@@ -21,7 +21,7 @@ public record RecordedHistory(
         String file, String modelName, String initial, boolean linearizable, OptionalInt failingEvent) {
     /** Returns all recorded histories. The test is skipped if they are missing. */
     public static List<RecordedHistory> all() throws IOException {
-        assumeTrue(Files.exists(directory()), "no recorded histories in " + directory() + "; see CONTRIBUTING.md");
+        assumeTrue(Files.exists(directory()), "no recorded histories in " + directory() + "; see scenarios/README.md");
         List<RecordedHistory> all = new ArrayList<>();
         List<String> lines = Files.readAllLines(Path.of("src/test/resources/recorded-histories.tsv"));
         for (String line : lines.subList(1, lines.size())) {

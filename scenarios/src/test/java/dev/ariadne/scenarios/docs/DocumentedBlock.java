@@ -25,8 +25,24 @@ public record DocumentedBlock(String page, int line, String language, List<Strin
         try (Stream<Path> docs = Files.list(TOP.resolve("docs"))) {
             docs.filter(page -> page.toString().endsWith(".md")).sorted().forEach(pages::add);
         }
-        pages.add(TOP.resolve("scenarios/systems/zookeeper/README.md"));
+        Stream.of(
+                        ".ci/release/README.md",
+                        "kvstore/README.md",
+                        "scenarios/README.md",
+                        "scenarios/examples/orders/README.md",
+                        "scenarios/systems/bugs.md",
+                        "scenarios/systems/zookeeper/README.md")
+                .map(TOP::resolve)
+                .forEach(pages::add);
         return pages;
+    }
+
+    /** Returns the file name of a page in the manual, and the path from the checkout for any other page. */
+    static String name(Path page) {
+        Path file = page.toAbsolutePath().normalize();
+        return (file.startsWith(TOP.resolve("docs")) ? file.getFileName() : TOP.relativize(file))
+                .toString()
+                .replace('\\', '/');
     }
 
     public static List<DocumentedBlock> of(Path page) {
@@ -67,11 +83,7 @@ public record DocumentedBlock(String page, int line, String language, List<Strin
         List<String> imports =
                 IMPORT.matcher(text).results().map(found -> found.group(1)).toList();
         return new DocumentedBlock(
-                page.getFileName().toString(),
-                begin + 1,
-                language,
-                imports,
-                IMPORT.matcher(text).replaceAll(""));
+                name(page), begin + 1, language, imports, IMPORT.matcher(text).replaceAll(""));
     }
 
     @Override

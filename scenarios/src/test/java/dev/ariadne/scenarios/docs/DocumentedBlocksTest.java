@@ -53,48 +53,26 @@ class DocumentedBlocksTest {
     }
 
     private static final List<Runner> RUNNERS = Stream.of("""
+                    README.md | int count | .ci/checks/template
                     README.md | @SimTest | .ci/checks/template
                     README.md | Assertion failed | by hand
                     README.md | Wrong data | .ci/run
                     README.md | mvn test | .ci/run
                     README.md | mvn dev.ariadne | by hand
-                    CONTRIBUTING.md | raft, checker | drawing
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
-                    CONTRIBUTING.md | mvn test -pl checker | FuzzTest
                     CONTRIBUTING.md | summary: | PlantedBugTest
                     CONTRIBUTING.md | mvn spotless:apply | by hand
-                    CONTRIBUTING.md | mkdir -p ../shared | by hand
-                    CONTRIBUTING.md | mvn package | .ci/release/archive
+                    scenarios/README.md | mkdir -p ../shared | by hand
+                    scenarios/README.md | mvn test | ScenarioTest
                     CONTRIBUTING.md | mvn -P mutation | by hand
                     CONTRIBUTING.md | mvn | .ci/run
                     CONTRIBUTING.md | bash .ci/run | .ci/run
-                    CONTRIBUTING.md | .ci/checks/conformance | by hand
-                    CONTRIBUTING.md | .ci/checks/findings | .ci/checks/findings
                     CONTRIBUTING.md | .ci/nightly | by hand
-                    CONTRIBUTING.md | .ci/measure/availability | by hand
-                    CONTRIBUTING.md | .ci/checks/images | .ci/nightly
-                    CONTRIBUTING.md | .ci/checks/frameworks | .ci/nightly
-                    CONTRIBUTING.md | .ci/measure/search-speed | by hand
-                    CONTRIBUTING.md | .ci/measure/speed | by hand
-                    CONTRIBUTING.md | .ci/measure/services | by hand
-                    CONTRIBUTING.md | .ci/checks/raft-core | .ci/nightly
-                    CONTRIBUTING.md | .ci/checks/examples | .ci/nightly
-                    CONTRIBUTING.md | .ci/release/archive | .ci/nightly
-                    CONTRIBUTING.md | .ci/checks/operators | .ci/nightly
-                    CONTRIBUTING.md | .ci/checks/simulated-tests | .ci/nightly
-                    CONTRIBUTING.md | .ci/checks/workflows | .ci/nightly
-                    CONTRIBUTING.md | .ci/checks/resumption | .ci/nightly
-                    CONTRIBUTING.md | .ci/site/pictures | by hand
-                    CONTRIBUTING.md | .ci/site | .ci/nightly
-                    CONTRIBUTING.md | .ci/release | .ci/nightly
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md | raft, checker | drawing
-                    api.md | Assert. | AntithesisSamples
-                    api.md | @Property | JournalPropertyTest
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
-                    benchmarks.md | .ci/measure/incidents | .ci/nightly
                     benchmarks.md | .ci/measure/shipped-bugs | by hand
                     benchmarks.md | .ci/nightly | by hand
                     benchmarks.md | .ci/measure/availability | by hand
@@ -111,61 +89,52 @@ class DocumentedBlocksTest {
                     linearizability.md | (require | ShownExamplesTest
                     clusters.md |  | TemplateTest
                     compatibility.md | .ci/checks/platforms | .ci/checks/platforms
-                    seeds-plans-traces.md | ./ariadne prove | SimTestTest
-                    benchmarks.md | mvn test | RealFileSystemTest
                     request-races.md | mvn dev.ariadne | by hand
                     request-races.md | Wrong data | .ci/run
                     existing-tests.md | mvn dev.ariadne | .ci/checks/existing-tests
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     database-service.md | mvn package | by hand
-                    failures.md | Assertion failed | by hand
-                    reports.md | The contradicting operations | by hand
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
-                    store-steps.md | Check "ReadQuorum" | ExplainedBugsTest
-                    failures.md | mvn test | by hand
-                    failures.md | notes.getFD | .ci/checks/template
-                    failures.md | NoteServerTest | by hand
+                    store-simulation.md | Check "ReadQuorum" | ExplainedBugsTest
                     ci.md | mvn test -Dsim.seeds=10000 | SweepTest
                     ci.md | mvn test | by hand
-                    ci.md | Sweep: | by hand
-                    ci.md | name: search | not run
-                    ci-reference.md | #!/bin/bash | by hand
-                    ci.md | sweep: | not run
-                    ci.md | SIM_SEEDS=10000 | by hand
                     plans.md | ariadne-plan | ShownExamplesTest
                     bugs-found.md | .ci/checks/findings | .ci/checks/findings
-                    bugs-found.md | mvn test | MicroRaftStepsTest
+                    scenarios/systems/bugs.md | .ci/checks/findings | .ci/checks/findings
+                    scenarios/systems/bugs.md | mvn test | MicroRaftStepsTest
                     http.md | try (AsyncKvClient | RaftexampleTest
-                    install.md | git clone | .ci/checks/clone
-                    install.md | <dependency> | MainTest
-                    install.md | cp -r | .ci/checks/template
+                    install.md | git clone | by hand
                     install.md | gradle test | .ci/release/check
-                    install.md | Likely cause | .ci/checks/template
                     install.md | mvn package | .ci/release/archive
                     install.md | tar xzf | .ci/release/archive
-                    search.md | EchoClientTest | by hand
-                    search.md | mvn test | example
-                    junit.md | @OnMachine | not run
-                    first-test.md | mvn test | .ci/checks/template
-                    first-test.md | Assertion failed | by hand
-                    first-test.md |  | TemplateTest
+                    guide.md | git clone | .ci/checks/clone
+                    guide.md | <dependency> | MainTest
+                    guide.md | cp -r | .ci/checks/template
+                    guide.md | package notes | .ci/checks/template
+                    guide.md | Race on count | .ci/checks/template
+                    guide.md | mvn test | .ci/checks/template
+                    guide.md | @SimTest(seeds = 50) | TemplateTest
+                    guide.md | Assertion failed at NoteServerTest | by hand
+                    guide.md | notes.getFD | .ci/checks/template
+                    guide.md | var load | .ci/checks/template
+                    guide.md | @SimTest(seeds = 200) | TutorialTest
+                    guide.md | Assertion failed at RegisterTest | TutorialTest
+                    guide.md | return query | .ci/checks/template
+                    guide.md | mvn dev.ariadne | .ci/checks/builds
+                    guide.md | Wrong data | TemplateTest
+                    event-driven.md | HostRuntime | TutorialTest
+                    event-driven.md | mvn -q | .ci/checks/template
+                    event-driven.md | write: 42 | .ci/checks/template
                     operations.md | ./ariadne node --config | OperationsPageTest
                     operations.md | # /etc/systemd | OperationsPageTest
-                    operations.md | # Containerfile | not run
-                    operations.md | podman | not run
+                    kvstore/README.md | # Containerfile | not run
+                    kvstore/README.md | podman | not run
                     operations.md | A="Authorization | RaftexampleTest
                     operations.md | curl --cacert | KvNodeMembersTest
                     servers.md | @SimTest | .ci/checks/servers
-                    servers.md | Postgres db = Postgres.withStandby | example
-                    containers.md | Not checked: | by hand
                     containers.md |  | .ci/checks/existing-tests
-                    spring-boot.md | mvn test | .ci/checks/examples
-                    spring-boot.md | @SimTest | TemplateTest
+                    scenarios/examples/orders/README.md | mvn test | .ci/checks/examples
                     linux.md | @SimTest | ServersTest
-                    linux.md | .ci/ | .ci/nightly
-                    production.md |  | example
-                    races.md | Likely cause | by hand
-                    races.md |  | example
                     raft-core.md | cp -r | .ci/checks/raft-core
                     raft-core.md | mvn | .ci/checks/raft-core
                     raft-core.md | start 4 | .ci/checks/raft-core
@@ -174,30 +143,22 @@ class DocumentedBlocksTest {
                     raft.md | cp -r | .ci/checks/template
                     raft.md | mvn -q compile | by hand
                     raft.md |  | RaftPageTest
-                    releasing.md | .ci/release/publish | .ci/release/check
-                    releasing.md | .ci/site/pictures | by hand
-                    releasing.md | .ci/ | .ci/nightly
+                    .ci/release/README.md | .ci/release/publish | .ci/release/check
+                    .ci/release/README.md | .ci/site/pictures | by hand
+                    .ci/release/README.md | .ci/ | .ci/nightly
                     security.md | Access access | RaftexampleTest
-                    store-simulation.md | .ci/measure/seed-coverage | by hand
+                    scenarios/README.md | .ci/measure/seed-coverage | by hand
                     store-simulation.md | mvn test | ScenarioTest
                     transactions.md | Recorder | RecorderExamplesTest
                     transactions.md | $ ./ariadne check | ShownExamplesTest
                     transactions.md | {:process | ShownExamplesTest
                     transactions.md | TransactionHistory | ShownExamplesTest
                     transactions.md | (require | ShownExamplesTest
-                    tutorial.md | mvn | .ci/checks/template
-                    tutorial.md | cp -r | .ci/checks/template
-                    tutorial.md |  | TutorialTest
-                    workloads.md | class | TemplateTest
-                    workloads.md | public | TemplateTest
-                    workloads.md |  | by hand
-                    api.md | List<String> saved | example
                     database-service.md | @SimTest | .ci/run
-                    database-service.md | ShopTest.data_is_right: The first | by hand
                     database-service.md | Wrong data | by hand
                     effects.md |  | example
                     findings.md | finding ShopTest | by hand
-                    http-scripts.md |  | example
+                    http-scripts.md | class ShopTest | TemplateTest
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))
             .map(row -> new Runner(row[0], row[1], row[2]))
@@ -209,7 +170,7 @@ class DocumentedBlocksTest {
             blocks.addAll(DocumentedBlock.of(page));
             for (MatchResult found :
                     INLINE.matcher(Files.readString(page)).results().toList()) {
-                blocks.add(new DocumentedBlock(page.getFileName().toString(), 0, "", List.of(), found.group(1)));
+                blocks.add(new DocumentedBlock(DocumentedBlock.name(page), 0, "", List.of(), found.group(1)));
             }
         }
         return blocks;
@@ -264,7 +225,7 @@ class DocumentedBlocksTest {
     /** Returns the text of the section that contains a block. */
     private static String section(Runner runner) throws IOException {
         String page = Files.readString(DocumentedBlock.pages().stream()
-                .filter(each -> each.endsWith(runner.page()))
+                .filter(each -> DocumentedBlock.name(each).equals(runner.page()))
                 .findFirst()
                 .orElseThrow());
         int at = page.indexOf(runner.prefix());
@@ -285,11 +246,15 @@ class DocumentedBlocksTest {
                                     module -> assertThat(TOP.resolve(module)).isDirectory());
                 } else if (option.group(1).startsWith("-P")) {
                     assertThat(poms).contains("<id>" + name + "</id>");
-                } else {
+                } else if (!isShownInFull(name)) {
                     assertThat(SOURCES.keySet()).as(block.toString()).anyMatch(test -> test.endsWith(name));
                 }
             }
         }
+    }
+
+    private static boolean isShownInFull(String test) throws IOException {
+        return blocks().stream().anyMatch(block -> block.text().contains("class " + test + " {"));
     }
 
     private static Map<String, Path> sources() {

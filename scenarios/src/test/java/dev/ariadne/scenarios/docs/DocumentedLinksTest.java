@@ -24,7 +24,18 @@ class DocumentedLinksTest {
     void every_relative_link_leads_to_an_existing_file_and_heading() throws IOException {
         List<Path> pages = new ArrayList<>(DocumentedBlock.pages());
         pages.add(Path.of("../CHANGELOG.md"));
-        pages.add(Path.of("lab/README.md"));
+        Stream.of(
+                        "checker",
+                        "scenarios/lab",
+                        "sim",
+                        "sim/computer",
+                        "sim/engine",
+                        "sim/linux",
+                        "sim/servers",
+                        "sim/testkit",
+                        "sim/tests/conformance")
+                .map(module -> Path.of("..", module, "README.md"))
+                .forEach(pages::add);
         try (Stream<Path> systems = Files.walk(Path.of("systems"), 3)) {
             systems.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }

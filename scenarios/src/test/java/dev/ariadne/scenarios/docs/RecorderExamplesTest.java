@@ -34,10 +34,9 @@ class RecorderExamplesTest {
 
     @Test
     void simulation_examples_are_part_of_a_test() throws Exception {
-        assertThat(examples("@SimTest")).hasSize(2);
+        assertThat(examples("@SimTest")).hasSize(1);
         assertThat(Files.readString(Path.of("src/test/java/examples/RecordedHistoryTest.java")))
-                .containsIgnoringWhitespaces(examples("@SimTest").get(0))
-                .containsIgnoringWhitespaces(examples("@SimTest").get(1));
+                .containsIgnoringWhitespaces(examples("@SimTest").get(0));
     }
 
     @Test

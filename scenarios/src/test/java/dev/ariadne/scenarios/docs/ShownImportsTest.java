@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 class ShownImportsTest {
     /** The examples on these pages need not show imports. */
     private static final Set<String> EXEMPT =
-            Set.of("README.md", "CONTRIBUTING.md", "tutorial.md", "raft.md", "raft-core.md", "http.md");
+            Set.of("README.md", "CONTRIBUTING.md", "event-driven.md", "raft.md", "raft-core.md", "http.md");
+
+    /** The guide's register has classes of its own with these names. */
+    private static final Set<String> REGISTER = Set.of("Client", "Message", "Replica");
 
     private static final Pattern LITERAL_OR_COMMENT = Pattern.compile("\"[^\"\n]*\"|//.*");
     private static final Pattern UNQUALIFIED_NAME = Pattern.compile("(?<![.\\w])[A-Z]\\w*");
@@ -35,7 +38,7 @@ class ShownImportsTest {
         List<String> names =
                 importable.stream().map(ShownImportsTest::simpleName).toList();
         for (Path page : DocumentedBlock.pages()) {
-            Set<String> imported = new HashSet<>();
+            Set<String> imported = new HashSet<>(page.endsWith("guide.md") ? REGISTER : Set.of());
             for (DocumentedBlock block : DocumentedBlock.of(page)) {
                 if (block.language().equals("java") && !EXEMPT.contains(block.page())) {
                     assertThat(block.imports())

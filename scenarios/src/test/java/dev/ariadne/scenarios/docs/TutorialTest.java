@@ -9,20 +9,21 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that a reader of {@code docs/tutorial.md} gets the output that the page shows. With {@code -Ddocs.update}, the test renews that output. */
+/** Checks that a reader of {@code docs/guide.md} gets the output that it shows for the register. With {@code -Ddocs.update}, the test renews that output. */
 class TutorialTest {
-    private static final Path PAGE = Path.of("../docs/tutorial.md");
+    private static final Path PAGE = Path.of("../docs/guide.md");
     private static final ExampleProject PROJECT = new ExampleProject("tutorial");
     private static final String WRONG = "query().thenApply(newest -> newest.value());";
     private static final String RIGHT = "query().thenCompose(newest -> store(newest.version(), newest.value()));";
 
-    /** The groups are the violation, the seed, the minimal plan and the events. */
+    /** The groups are the violation and the minimal plan. */
     private static final Pattern REPORT = Pattern.compile(
-            "(?s)(Assertion failed [^\\n]*\\(seed (\\d+), .*?\\n)  core .*?\\n\\n(.*?\\n)\\n(The contradicting operations.*?\\n)\\n");
+            "(?s)(Assertion failed [^\\n]*\\(seed \\d+, .*?\\n)  core .*?\\n\\n(.*?\\n)\\nThe contradicting operations");
 
     @TempDir
     Path directory;
@@ -35,7 +36,8 @@ class TutorialTest {
         }
         String code = shown + shown.toString().replace(WRONG, RIGHT);
         assertThat(shown).containsOnlyOnce(WRONG);
-        assertThat(blocks("java"))
+        assertThat(Stream.of(section(), Files.readString(Path.of("../docs/event-driven.md")))
+                        .flatMap(text -> blocks(text, "java").stream()))
                 .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block))
                 .anyMatch(block -> block.contains(RIGHT));
     }
@@ -55,21 +57,26 @@ class TutorialTest {
                 .replace(System.lineSeparator(), "\n");
         Matcher report = REPORT.matcher(text);
         assertThat(report.find()).as(text).isTrue();
-        List<String> expected = List.of(
-                report.group(1) + "…\n" + report.group(3) + "…\nReplay: mvn test -Dtest=RegisterTest#is_atomic"
-                        + " -Dsim.plan=target/sim/RegisterTest.is_atomic/" + report.group(2) + ".plan\n",
-                report.group(4));
+        String expected = report.group(1) + "…\n" + report.group(2) + "…\n";
         if (System.getProperty("docs.update") != null) {
-            String page = Files.readString(PAGE);
-            List<String> old = blocks("text");
-            Files.writeString(PAGE, page.replace(old.get(0), expected.get(0)).replace(old.get(1), expected.get(1)));
+            String old = blocks(section(), "text").get(0);
+            Files.writeString(PAGE, Files.readString(PAGE).replace(old, expected));
         }
-        assertThat(blocks("text")).as("renew the page with -Ddocs.update").startsWith(expected.get(0), expected.get(1));
+        assertThat(blocks(section(), "text"))
+                .as("renew the page with -Ddocs.update")
+                .containsExactly(expected);
     }
 
-    private static List<String> blocks(String language) throws IOException {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```\n")
-                .matcher(Files.readString(PAGE))
+    private static String section() throws IOException {
+        String page = Files.readString(PAGE);
+        int start = page.indexOf("## A protocol of your own");
+        return page.substring(start, page.indexOf("\n## ", start));
+    }
+
+    /** Returns the code blocks in a language, without their imports. */
+    private static List<String> blocks(String text, String language) {
+        return Pattern.compile("(?s)```" + language + "\n(?:import [^\n]*\n+)*(.*?)```\n")
+                .matcher(text)
                 .results()
                 .map((MatchResult block) -> block.group(1))
                 .toList();

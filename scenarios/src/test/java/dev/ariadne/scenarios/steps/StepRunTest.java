@@ -234,7 +234,7 @@ class StepRunTest {
 
     @Test
     void manual_lists_every_move() throws IOException {
-        String page = Files.readString(Launcher.checkout().orElseThrow().resolve("docs/store-steps.md"));
+        String page = Files.readString(Launcher.checkout().orElseThrow().resolve("scenarios/README.md"));
 
         assertThat(Verb.values()).allSatisfy(verb -> assertThat(page).contains("`" + verb.syntax + "`"));
     }

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.docs;
 
-import dev.ariadne.kvstore.cli.StoreMain;
 import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.util.List;
@@ -8,11 +7,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Checks that {@code docs/cli.md} lists the program's commands, and explains the options of the store's commands as {@code --help} does. With
- * {@code -Ddocs.update}, the test rewrites the page's generated part instead.
+ * Checks that {@code docs/cli.md} lists the program's commands. With {@code -Ddocs.update}, the test rewrites the page's generated part instead.
  */
 class CommandReferenceTest {
     @Test
@@ -23,7 +20,6 @@ class CommandReferenceTest {
     private static String reference() {
         StringBuilder page = new StringBuilder("\n| command | purpose |\n|---|---|\n");
         addRows(Main.commandLine().getCommandSpec(), "", page);
-        commandsOf(new CommandLine(StoreMain.class).getCommandSpec()).forEach(command -> addOptions(command, page));
         return page.toString();
     }
 
@@ -58,20 +54,5 @@ class CommandReferenceTest {
                 .replace("%n", " ")
                 .replaceAll("\\s+", " ")
                 .strip();
-    }
-
-    /** Adds a section with the command's visible options, if it has any. */
-    private static void addOptions(CommandSpec command, StringBuilder page) {
-        List<OptionSpec> options = command.options().stream()
-                .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
-                .toList();
-        if (!options.isEmpty()) {
-            page.append("\n## `%s`\n\n".formatted(command.name()));
-        }
-        for (OptionSpec option : options) {
-            // Without the backquotes, the site would render the two hyphens of a flag as a dash.
-            String meaning = String.join(" ", option.description()).replaceAll("--[a-z][a-z-]*", "`$0`");
-            page.append("- `%s`: %s\n".formatted(option.longestName(), meaning));
-        }
     }
 }

@@ -55,7 +55,7 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
             Arguments.require(
                     twin.runs() != result.runs() || twin.hash().equals(result.hash()),
                     file + ": shard " + result.shard()
-                            + " ran twice with different results; see docs/seeds-plans-traces.md#determinism");
+                            + " ran twice with different results; see docs/plans.md#determinism");
         }
         int code = 0;
         for (SortedMap<Integer, ShardResult> shards : batches.values()) {

@@ -55,9 +55,9 @@ public enum SimOption {
             TEXT,
             BATCH,
             "true 48",
-            "Finds out [when a failure became inevitable](search-reference.md#when-did-the-failure-become-inevitable), in 160 runs or the given number."),
-    SHARD("sim.shard", TEXT, BATCH, "3/8 auto", "Runs one [shard](ci-reference.md#shards) of the seeds."),
-    RESULTS("sim.results", PATH, BATCH, "DIR", "Saves the [results](ci-reference.md#json-results) in this folder too."),
+            "Finds out [when a failure became inevitable](search.md#when-did-the-failure-become-inevitable), in 160 runs or the given number."),
+    SHARD("sim.shard", TEXT, BATCH, "3/8 auto", "Runs one [shard](ci.md#shards) of the seeds."),
+    RESULTS("sim.results", PATH, BATCH, "DIR", "Saves the [results](ci.md#json-results) in this folder too."),
     HASHES(
             "sim.hashes",
             PATH,
@@ -78,7 +78,7 @@ public enum SimOption {
             PATH,
             REPLAY,
             "FILE",
-            "[Checks a fix](failures.md#is-it-fixed) with the plan of a failure, its faults at neighbouring steps, and other seeds."),
+            "[Checks a fix](findings.md#verify-a-fix) with the plan of a failure, its faults at neighbouring steps, and other seeds."),
     WITHOUT(
             "sim.without",
             NUMBER,
@@ -91,7 +91,7 @@ public enum SimOption {
             TEXT,
             REPLAY,
             "1..20",
-            "Runs each of these seeds twice, and [compares the runs](seeds-plans-traces.md#determinism)."),
+            "Runs each of these seeds twice, and [compares the runs](plans.md#determinism)."),
 
     STOP_AT(
             "sim.stopAt",
@@ -187,14 +187,14 @@ public enum SimOption {
             FLAG,
             SIM_TEST,
             "false",
-            "With `false`, no run has [variations](what-is-simulated.md#variations). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#varied-runs) to `fast`, `faults` and `requests`."),
+            "With `false`, no run has [variations](what-is-simulated.md#variations). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#choose-a-mode) to `fast`, `faults` and `requests`."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
     CRASH_AT_EVERY_DISK_CALL(
             "sim.crashAtEveryDiskCall",
             FLAG,
             SIM_TEST,
             "",
-            "[Crashes at every disk call](search-reference.md#crash-at-every-disk-call)."),
+            "[Crashes at every disk call](search.md#crash-at-every-disk-call)."),
 
     ALL(
             "sim.all",

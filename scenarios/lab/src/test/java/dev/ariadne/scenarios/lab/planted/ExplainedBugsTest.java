@@ -86,7 +86,7 @@ class ExplainedBugsTest {
                 .map(line -> line.isEmpty() ? "" : "    " + line)
                 .collect(Collectors.joining("\n"));
         assertThat(shown).contains("ReadQuorum", "time out");
-        assertThat(Files.readString(Checkout.ofThisProgram().root().resolve("docs/store-steps.md")))
+        assertThat(Files.readString(Checkout.ofThisProgram().root().resolve("docs/store-simulation.md")))
                 .contains(shown);
     }
 
