@@ -1,6 +1,7 @@
 package dev.ariadne.sim.check;
 
-import java.util.Optional;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,8 @@ public final class Alarm extends AssertionError {
     /** Replaces the {@link Wording} of this alarm, or is empty. */
     String identity = "";
 
-    /** The name and the alarm under which version 0.7.0 reported this failure, if they gave it another ID. */
-    private transient @Nullable Former former;
+    /** The names and the alarms under which version 0.7.0 may have reported this failure, if they gave it another ID. */
+    private transient @Nullable List<Former> formers;
 
     public record Former(String title, Alarm alarm) {}
 
@@ -39,7 +40,8 @@ public final class Alarm extends AssertionError {
 
     /** Lets the entries that users have stored for another title and alarm accept this alarm, until {@code -Dsim.accept} replaces them. */
     public Alarm formerly(String title, Alarm alarm) {
-        former = new Former(title, alarm);
+        formers = Stream.concat(formers().stream(), Stream.of(new Former(title, alarm)))
+                .toList();
         return this;
     }
 
@@ -48,7 +50,7 @@ public final class Alarm extends AssertionError {
         return formerly("Warning in a strict test", new Alarm(text));
     }
 
-    public Optional<Former> former() {
-        return Optional.ofNullable(former);
+    public List<Former> formers() {
+        return formers == null ? List.of() : formers;
     }
 }

@@ -24,6 +24,10 @@ public final class Table {
     @Internal
     public final Origin origin;
 
+    /** Whether the database generates the primary key. */
+    @Internal
+    public final boolean hasSerialKey;
+
     /** A foreign key of any kind. Its columns contain the values of the target columns in a table of the same store. */
     @Internal
     public record ForeignKey(List<String> columns, String table, List<String> targets) {}
@@ -52,7 +56,8 @@ public final class Table {
             List<String> key,
             Map<String, String> references,
             List<ForeignKey> foreignKeys,
-            Origin origin) {
+            Origin origin,
+            boolean hasSerialKey) {
         this.name = name;
         this.rows = rows;
         this.kind = kind;
@@ -60,6 +65,7 @@ public final class Table {
         this.references = references;
         this.foreignKeys = foreignKeys;
         this.origin = origin;
+        this.hasSerialKey = hasSerialKey;
     }
 
     /**
@@ -82,7 +88,14 @@ public final class Table {
 
     private static Table create(String name, List<? extends Map<String, ? extends @Nullable Object>> rows, Kind kind) {
         return new Table(
-                name, rows.stream().map(Table::asText).toList(), kind, List.of(), Map.of(), List.of(), Origin.USUAL);
+                name,
+                rows.stream().map(Table::asText).toList(),
+                kind,
+                List.of(),
+                Map.of(),
+                List.of(),
+                Origin.USUAL,
+                /* hasSerialKey= */ false);
     }
 
     private static Map<String, String> asText(Map<String, ? extends @Nullable Object> row) {
@@ -99,25 +112,38 @@ public final class Table {
 
     /** Declares the primary key, with which Ariadne recognizes a row after an update. */
     public Table withKey(String column, String... others) {
-        return new Table(name, rows, kind, List.copyOf(Lists.asList(column, others)), references, foreignKeys, origin);
+        return new Table(
+                name,
+                rows,
+                kind,
+                List.copyOf(Lists.asList(column, others)),
+                references,
+                foreignKeys,
+                origin,
+                hasSerialKey);
     }
 
     /** Declares that a column contains the primary key of a table in the same store. That key must have one column. */
     public Table withReference(String column, String table) {
         Map<String, String> all = new LinkedHashMap<>(references);
         all.put(column, table);
-        return new Table(name, rows, kind, key, ImmutableMap.copyOf(all), foreignKeys, origin);
+        return new Table(name, rows, kind, key, ImmutableMap.copyOf(all), foreignKeys, origin, hasSerialKey);
     }
 
     /** Declares the foreign keys that {@link #withReference} cannot express. */
     @Internal
     public Table withForeignKeys(List<ForeignKey> all) {
-        return new Table(name, rows, kind, key, references, List.copyOf(all), origin);
+        return new Table(name, rows, kind, key, references, List.copyOf(all), origin, hasSerialKey);
     }
 
     @Internal
     public Table withOrigin(Origin source) {
-        return new Table(name, rows, kind, key, references, foreignKeys, source);
+        return new Table(name, rows, kind, key, references, foreignKeys, source, hasSerialKey);
+    }
+
+    @Internal
+    public Table withSerialKey(boolean isSerial) {
+        return new Table(name, rows, kind, key, references, foreignKeys, origin, isSerial);
     }
 
     @Internal

@@ -21,7 +21,6 @@ import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -99,29 +98,30 @@ public record Occurrence(FindingId id, SeedFailure failure, boolean endsRun, boo
 
     /** Returns whether an ID of version 0.7.0 or later names this occurrence. The ID may be a wildcard. */
     boolean isNamedExactlyBy(FindingId other) {
-        return Stream.concat(Stream.of(id), formerId().stream())
+        return Stream.concat(Stream.of(id), formerIds())
                 .anyMatch(each -> each.equals(other) || each.withAnyEvidence().equals(other));
     }
 
-    private Optional<FindingId> formerId() {
+    private Stream<FindingId> formerIds() {
         if (FindingId.isOfLinearizability(failure.where())) { // version 0.7.0 used the whole message
-            return Optional.of(FindingId.ofWording(failure));
+            return Stream.of(FindingId.ofWording(failure));
         }
-        return former().map(former -> FindingId.of(new SeedFailure(
-                failure.seed(),
-                "",
-                new Violation(former.title(), 0, String.valueOf(former.alarm().getMessage())),
-                former.alarm())));
+        return formers().stream()
+                .map(former -> FindingId.of(new SeedFailure(
+                        failure.seed(),
+                        "",
+                        new Violation(
+                                former.title(), 0, String.valueOf(former.alarm().getMessage())),
+                        former.alarm())));
     }
 
     /** In a strict test of version 0.7.0, an exception that had ended a thread of a client was a dead thread. */
-    private Optional<Alarm.Former> former() {
+    private List<Alarm.Former> formers() {
         Throwable where = failure.where();
         if (FailureType.of(failure.violation()) == FailureType.UNCAUGHT && Agent.isInstalled()) {
-            return Optional.of(
-                    new Alarm.Former(GenericCheck.DEAD_THREAD.title, new Alarm("", Stacks.of(where), where)));
+            return List.of(new Alarm.Former(GenericCheck.DEAD_THREAD.title, new Alarm("", Stacks.of(where), where)));
         }
-        return where instanceof Alarm alarm ? alarm.former() : Optional.empty();
+        return where instanceof Alarm alarm ? alarm.formers() : List.of();
     }
 
     /** Returns the headline and the message in one line. */

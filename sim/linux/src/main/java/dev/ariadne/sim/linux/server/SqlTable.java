@@ -26,6 +26,7 @@ public final class SqlTable {
      * @param selector the column as SQL
      * @param expression selects the value as text, or as hexadecimal digits if it is binary
      * @param keyPosition the position in the primary key from 1, or 0
+     * @param isGenerated whether the database has a default for the column, such as the next value of a sequence
      */
     private record Column(
             String table,
@@ -36,7 +37,8 @@ public final class SqlTable {
             boolean isBinary,
             int keyPosition,
             String referencedTable,
-            String referencedColumn) {
+            String referencedColumn,
+            boolean isGenerated) {
         static Column of(List<@Nullable String> row) {
             List<String> cells =
                     row.stream().map(cell -> Objects.toString(cell, "")).toList();
@@ -49,7 +51,8 @@ public final class SqlTable {
                     cells.get(5).equals("1"),
                     Integer.parseInt(cells.get(6)),
                     cells.get(7),
-                    cells.get(8));
+                    cells.get(8),
+                    cells.get(9).equals("1"));
         }
     }
 
@@ -148,6 +151,7 @@ public final class SqlTable {
         }
         Table table = Table.of(name(), rows.stream().map(this::cells).toList())
                 .withForeignKeys(foreignKeys)
+                .withSerialKey(key().stream().anyMatch(Column::isGenerated))
                 .withOrigin(prefix.isEmpty() ? Table.Origin.USUAL : Table.Origin.FURTHER_DATABASE);
         List<String> key = keyNames();
         if (!key.isEmpty()) {

@@ -27,8 +27,8 @@ final class MySqlStore implements DataStore {
             select concat_ws('.', nullif(s, database()), t), concat('`', replace(s, '`', '``'), '`.`', replace(t, '`', '``'), '` t'), c, q,
                 case when is_binary then concat('hex(', q, ')') when data_type = 'bit' then concat(q, ' + 0')
                     when data_type in ('datetime', 'timestamp') then concat('replace(', q, ', " ", "T")') else q end,
-                is_binary, coalesce(key_position, 0), target, target_column
-            from (select table_schema s, table_name t, column_name c, ordinal_position, data_type,
+                is_binary, coalesce(key_position, 0), target, target_column, is_generated
+            from (select table_schema s, table_name t, column_name c, ordinal_position, data_type, extra like '%auto_increment%' is_generated,
                     concat('t.`', replace(column_name, '`', '``'), '`') q, data_type like '%blob' or data_type like '%binary' is_binary
                 from information_schema.columns where USER_SCHEMA) all_columns
             join (select distinct table_schema s, table_name t from information_schema.tables

@@ -42,7 +42,7 @@ final class DatabaseReader {
                     else 't.%I::text' end, a.attname),
                 (typoutput in ('byteaout'::regproc, 'oidout'::regproc))::int,
                 coalesce((select array_position(conkey, a.attnum) from pg_constraint where conrelid = c.oid and contype = 'p'), 0),
-                target.name, target.attname
+                target.name, target.attname, (a.atthasdef or a.attidentity <> '')::int
             from tables c join pg_attribute a on attrelid = c.oid and attnum > 0 and not attisdropped join pg_type y on y.oid = atttypid
                 left join lateral (
                     select r.name, p.attname from pg_constraint join tables r on r.oid = confrelid

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.effects.compare;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
@@ -17,17 +16,17 @@ import dev.ariadne.sim.effects.rows.Responses;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Snapshot;
 import dev.ariadne.sim.effects.rows.StoredRow;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -47,25 +46,44 @@ final class AbandonedRequest {
     /** Selects the cells that can mark a row as abandoned. */
     private final BiPredicate<Row, String> isMark;
 
-    /** Examines the last write of an operation for a status that the test or the {@link Vocabulary} names. */
-    static AbandonedRequest withKnownStatus(
+    /** Examines the last write of an operation for a status that the test declares. */
+    static AbandonedRequest withDeclaredStatus(
             Specification specification, Operation operation, List<Snapshot.Owned> rows) {
-        return new AbandonedRequest(specification, operation, rows, (row, column) -> {
-            String value = row.wholeValueOf(column);
-            return specification.settings.compensated().contains(value)
-                    || (value.matches("[A-Za-z_-]+") && Vocabulary.COMPENSATED.matches(value));
-        });
-    }
-
-    /** Examines the same write for any value that no run without faults has, in a table that the write usually changes. */
-    AbandonedRequest withAnyNewState() {
         return new AbandonedRequest(
                 specification,
                 operation,
                 rows,
-                (row, column) -> kindOf(row) == Table.Kind.ROWS
-                        && usual.tables().contains(row.table())
-                        && specification.states().isNew(row, column));
+                (row, column) -> specification.settings.compensated().contains(row.wholeValueOf(column)));
+    }
+
+    /** Examines the same write for any value that it never leaves without faults, in a table that it usually changes. */
+    AbandonedRequest withAnyNewState() {
+        return new AbandonedRequest(specification, operation, rows, this::isNewState);
+    }
+
+    /** Like {@link #withAnyNewState}, for a race, in which an unusual number is more likely to be wrong. */
+    AbandonedRequest withAnyNewStatus() {
+        return new AbandonedRequest(
+                specification, operation, rows, (row, column) -> row.hasStatusIn(column) && isNewState(row, column));
+    }
+
+    /** A count of attempts or an error does not end the work of a row that still has a passing status. */
+    private boolean isNewState(Row row, String column) {
+        KnownStates states = specification.states();
+        if (isExternal(row) || !usual.tables().contains(row.table())) {
+            return false;
+        } else if (row.hasStatusIn(column) && states.hasValuesIn(new Column(row.table(), column))) {
+            return states.isNew(row, column) || isSetByLaterRequest(row, column);
+        }
+        return states.isNew(row, column)
+                && row.cells().keySet().stream()
+                        .noneMatch(other -> row.hasStatusIn(other) && states.isUnfinished(row, other));
+    }
+
+    /** A service may abandon an order with the status that a request to cancel it sets too. */
+    private boolean isSetByLaterRequest(Row row, String column) {
+        return IntStream.range(step + 1, specification.settings.requests().size())
+                .anyMatch(later -> sets(later, row.table(), column, row.wholeValueOf(column)));
     }
 
     private AbandonedRequest(
@@ -129,13 +147,64 @@ final class AbandonedRequest {
                 && keepsEarlierRows
                 && (messages.isEmpty() || !messages.stream().allMatch(this::isUsual))
                 && Multimaps.asMap(Multimaps.index(calls, Row::table)).values().stream()
-                        .allMatch(this::cancelOut)
-                && cancelOut(internal.stream()
-                        .filter(row -> amountOf(row).isPresent() && !isRecord(row))
-                        .toList())
-                && internal.stream()
-                        .allMatch(row ->
-                                !isUsual(row) || isRecord(row) || amountOf(row).isPresent() || isPartOf(row, marked));
+                        .allMatch(ofStub -> new Reversals(usual, this::amountsOf).cancelOut(ofStub))
+                && leavesNoUsualRow(internal, marked);
+    }
+
+    /** Each row that a success leaves too must be a part of the abandoned entity, a record of what happened, or an amount that another row reverses. */
+    private boolean leavesNoUsualRow(List<Row> internal, List<Row> marked) {
+        List<Row> done = internal.stream().filter(this::isUsual).toList();
+        List<Row> unusual = Stream.concat(
+                        internal.stream().filter(row -> !isUsual(row)),
+                        marked.stream()
+                                .filter(row -> done.stream()
+                                        .anyMatch(each -> each.table().equals(row.table()))))
+                .toList();
+        List<Row> reversible = new ArrayList<>(unusual);
+        for (Row row : done) {
+            // An outbox has the event of the cancellation in addition to the earlier events.
+            boolean hasSequel = unusual.stream().anyMatch(each -> each.table().equals(row.table()))
+                    && marked.stream().anyMatch(each -> !each.table().equals(row.table()));
+            boolean isPart = isPartOf(row, marked);
+            if (amountsOf(row).isEmpty() || (hasSequel && specification.states().isProcessed(row.table()))) {
+                if (!isPart && !hasSequel && !specification.isHistory(row.table())) {
+                    return false;
+                }
+            } else if (!isPart
+                    || isAddedLater(row, marked)
+                    || Reversals.shareAnAmount(List.of(row), unusual, this::amountsOf)) {
+                reversible.add(row);
+            }
+        }
+        reversible.removeIf(row -> amountsOf(row).isEmpty()
+                || (!isUsual(row) && specification.states().isProcessed(row.table())));
+        return new Reversals(usual, this::amountsOf).cancelOut(reversible);
+    }
+
+    /** The items of an order begin to exist together with it, whereas its payment is the work that must be undone. */
+    private boolean isAddedLater(Row child, List<Row> marked) {
+        return specification.learned.commits.stream()
+                .map(Counts::positive)
+                .filter(commit -> commit.tables().contains(child.table()))
+                .findFirst()
+                .filter(commit -> specification.learned.commits.stream()
+                        .map(Counts::positive)
+                        .takeWhile(earlier -> !earlier.equals(commit))
+                        .anyMatch(earlier -> marked.stream().map(Row::table).anyMatch(earlier.tables()::contains)))
+                .isPresent();
+    }
+
+    /** Returns the numbers of a row or of a call, except for the stub's response and for the JSON values of a table. */
+    private Map<String, BigDecimal> amountsOf(Row row) {
+        boolean isCall = rows.stream()
+                .anyMatch(each -> each.stored().table.equals(row.table()) && each.stored().kind != Table.Kind.ROWS);
+        Map<String, BigDecimal> amounts = new LinkedHashMap<>();
+        row.cells().forEach((name, value) -> {
+            if (StoredRow.IS_NUMBER.test(value) && !(isCall ? name.startsWith("response") : name.contains("/"))) {
+                amounts.put(name, new BigDecimal(value).abs().stripTrailingZeros());
+            }
+        });
+        return amounts;
     }
 
     /** A further row that differs from a usual one only in numbers, such as its ordinal, does not show that anything was undone. */
@@ -144,48 +213,20 @@ final class AbandonedRequest {
                 && base.owned().combine(actual, BigDecimal::min).rows().anyMatch(extra::differsOnlyInNumbersFrom);
     }
 
-    /** Returns whether each usual row has its own unusual row that undoes it. Only a cancellation without an amount may lack its counterpart. */
-    private boolean cancelOut(List<Row> some) {
-        List<Optional<BigDecimal>> offsets = new ArrayList<>(some.stream()
-                .filter(row -> !isUsual(row))
-                .map(AbandonedRequest::amountOf)
-                .toList());
-        List<Optional<BigDecimal>> amounts = some.stream()
-                .filter(this::isUsual)
-                .map(AbandonedRequest::amountOf)
-                .toList();
-        // A refund may have several parts.
-        if (sumOf(amounts).compareTo(sumOf(offsets)) == 0) {
-            return Collections.frequency(amounts, Optional.empty()) <= Collections.frequency(offsets, Optional.empty())
-                    && (sumOf(amounts).signum() > 0 || amounts.size() <= offsets.size());
-        }
-        return amounts.stream().allMatch(done -> offsets.remove(done) || offsets.remove(Optional.<BigDecimal>empty()))
-                && offsets.stream().allMatch(Optional::isEmpty);
-    }
-
-    private static BigDecimal sumOf(List<Optional<BigDecimal>> amounts) {
-        return amounts.stream().flatMap(Optional::stream).reduce(BigDecimal.ZERO, BigDecimal::add);
-    }
-
-    private static Optional<BigDecimal> amountOf(Row row) {
-        return Maps.filterKeys(row.cells(), Vocabulary.AMOUNT::matchesColumn).values().stream()
-                .filter(StoredRow.IS_NUMBER)
-                .map(value -> new BigDecimal(value).abs().stripTrailingZeros())
-                .findFirst();
-    }
-
-    private static boolean isRecord(Row row) {
-        return Vocabulary.HISTORY.matches(row.table()) || Vocabulary.OUTBOX.matches(row.table());
-    }
-
     /** Returns whether a row refers to a marked row, as the items of a cancelled order do. */
     private boolean isPartOf(Row child, List<Row> marked) {
         return storedAs(child)
-                .anyMatch(stored -> marked.stream()
-                        .flatMap(this::storedAs)
-                        .anyMatch(parent -> stored.links.containsValue(parent.key)
-                                || (!StoredRow.IS_NUMBER.test(parent.identity)
-                                        && stored.cells.containsValue(parent.identity))));
+                .anyMatch(
+                        stored -> marked.stream().flatMap(this::storedAs).anyMatch(parent -> refersTo(stored, parent)));
+    }
+
+    /** An entry of an outbox may have the key of its order, so equal keys do not show which row is the parent. */
+    private static boolean refersTo(StoredRow child, StoredRow parent) {
+        return child.identity.equals(parent.identity)
+                        && (child.key.equals(parent.key) || !StoredRow.IS_NUMBER.test(parent.identity))
+                ? child.parentTables.contains(parent.table)
+                : child.links.containsValue(parent.key)
+                        || (!StoredRow.IS_NUMBER.test(parent.identity) && child.cells.containsValue(parent.identity));
     }
 
     private Stream<StoredRow> storedAs(Row masked) {
@@ -194,10 +235,11 @@ final class AbandonedRequest {
                 .map(Snapshot.Owned::stored);
     }
 
-    /** A status may be a number too, but any other number must be restored. */
+    /** A status may be a number too, and a counter rises with each write. Any other number must be restored. */
     private boolean differsInNumber(Row marked, Row earlier) {
         return Sets.difference(marked.differences(earlier), marksOf(marked)).stream()
-                .anyMatch(column -> StoredRow.IS_NUMBER.test(earlier.valueOf(column)));
+                .anyMatch(column -> StoredRow.IS_NUMBER.test(earlier.valueOf(column))
+                        && !specification.counters().contains(new Column(marked.table(), column)));
     }
 
     private boolean isUsual(Row row) {
@@ -220,7 +262,7 @@ final class AbandonedRequest {
     private Set<String> marksOf(Row row) {
         Set<String> marks = new LinkedHashSet<>();
         row.cells().forEach((column, value) -> {
-            if (!isRecord(row) && isMark.test(row, column) && !isRequested(row.table(), column, value)) {
+            if (isMark.test(row, column) && !isRequested(row.table(), column, value)) {
                 marks.add(column);
             }
         });
@@ -228,8 +270,14 @@ final class AbandonedRequest {
     }
 
     private boolean isRequested(String table, String column, String value) {
-        return operation.attempts().stream()
-                .flatMap(each -> specification.changeOf(each.step).positive().rows())
+        return operation.attempts().stream().anyMatch(each -> sets(each.step, table, column, value));
+    }
+
+    private boolean sets(int request, String table, String column, String value) {
+        return specification
+                .changeOf(request)
+                .positive()
+                .rows()
                 .anyMatch(each ->
                         each.table().equals(table) && value.equals(each.cells().get(column)));
     }

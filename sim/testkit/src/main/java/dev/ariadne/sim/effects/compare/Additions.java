@@ -1,43 +1,53 @@
 package dev.ariadne.sim.effects.compare;
 
 import dev.ariadne.sim.effects.Table;
-import dev.ariadne.sim.effects.compare.Specification.Effect;
+import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Recognizes a right result to which a fault has only added: higher numbers, values in empty columns, and rows that are new in every way. */
+/** Recognizes a right result to which an error handler has only added: higher numbers, values in empty columns, and rows that are new in every way. */
 final class Additions {
+    /** A constant up to this size may be the number of retries that remain. A larger one is more likely to be an amount. */
+    private static final String RETRIES_MAX = "10";
+
     private final Specification specification;
-    private final List<Snapshot.Owned> rows;
+    private final KnownStates states;
+    private final Occasion occasion;
 
-    /** Whether a request has failed, or has returned before its work was done. Its rows may then also end in a new status. */
-    private final boolean isInterrupted;
+    /** Says which error handlers may have run. Each constant permits all additions of the previous ones. */
+    enum Occasion {
+        /** A race can cause a conflict, and with it a further write or a logged error. */
+        NO_FAULT,
+        FAULT,
+        /** A request has failed, or has returned before its work was done. Its rows may then also end in a new status. */
+        INTERRUPTION
+    }
 
-    Additions(Specification specification, Operation operation, List<Snapshot.Owned> rows) {
+    Additions(Specification specification, Occasion occasion) {
         this.specification = specification;
-        this.rows = rows.stream().filter(specification::isCompared).toList();
-        isInterrupted = operation.attempts().stream().anyMatch(each -> !each.isAcknowledged() || isDeferred(each));
+        this.occasion = occasion;
+        states = specification.states();
     }
 
     static boolean isDeferred(Operation.Attempt attempt) {
         return attempt.result.equals("returned 202");
     }
 
-    /** Returns the operation's rows without the additions, or nothing if they differ from the result of an order in another way. */
-    Optional<List<Snapshot.Owned>> removeFrom(Effect base) {
+    /** Returns an operation's rows without the additions, or nothing if they differ from the result of an order in another way. */
+    Optional<List<Snapshot.Owned>> removeFrom(List<Snapshot.Owned> rows, Specification.Effect base) {
         Trial trial = base.trial();
         if (trial == null) {
             return Optional.empty();
         }
-        List<Snapshot.Owned> missing = new ArrayList<>(
-                trial.rows.stream().filter(specification::isCompared).toList());
+        List<Snapshot.Owned> missing = specification.compared(trial.rows);
         List<Snapshot.Owned> kept = new ArrayList<>();
         List<Snapshot.Owned> others = new ArrayList<>();
-        for (Snapshot.Owned row : rows) {
+        for (Snapshot.Owned row : specification.compared(rows)) {
             Optional<Snapshot.Owned> usual = missing.stream()
                     .filter(each -> mask(each).equals(mask(row)))
                     .findFirst();
@@ -46,7 +56,7 @@ final class Additions {
         }
         List<Row> extra = new ArrayList<>();
         for (Snapshot.Owned row : others) {
-            if (row.stored().kind != Table.Kind.ROWS || !specification.states().isNew(mask(row))) {
+            if (row.stored().kind != Table.Kind.ROWS || !states.isNew(mask(row))) {
                 return Optional.empty();
             }
             Optional<Snapshot.Owned> usual =
@@ -56,23 +66,72 @@ final class Additions {
                     each -> kept.add(new Snapshot.Owned(row.stored(), each.renamed(), row.isClaim())),
                     () -> extra.add(mask(row)));
         }
-        boolean hasDuplicate =
-                extra.stream().anyMatch(row -> kept.stream().map(this::mask).anyMatch(row::differsOnlyInNumbersFrom));
-        return missing.isEmpty() && !hasDuplicate ? Optional.of(kept) : Optional.empty();
+        boolean areAdditions = extra.stream()
+                .allMatch(row ->
+                        mayAdd(row) && kept.stream().map(this::mask).noneMatch(usual -> isDuplicate(row, usual)));
+        return missing.isEmpty() && areAdditions ? Optional.of(kept) : Optional.empty();
     }
 
     private Row mask(Snapshot.Owned row) {
         return specification.masks.apply(row.renamed());
     }
 
-    private boolean adds(Row row, Row usual) {
-        boolean mayHaveNewStatus = isInterrupted || specification.learned.lateTables.contains(row.table());
+    /** Returns whether an error handler may have inserted a row. Work remains unfinished even if its attempts were counted. */
+    boolean mayAdd(Row row) {
+        return !specification.writes(row.table())
+                || (occasion != Occasion.NO_FAULT
+                        && states.isNew(row)
+                        && states.unfinishedRows().stream().noneMatch(unfinished -> isVariant(row, unfinished)));
+    }
+
+    /** A history may record a failed attempt like a success, but with an error. */
+    private boolean isDuplicate(Row row, Row usual) {
+        return row.differsOnlyInNumbersFrom(usual) || (!specification.isHistory(row.table()) && isVariant(row, usual));
+    }
+
+    /** Returns whether a row differs from a known one only in the counts of its attempts and in their errors. */
+    private boolean isVariant(Row row, Row known) {
+        return row.table().equals(known.table())
+                && known.differences(row).stream().allMatch(name -> {
+                    Set<String> values = states.valuesOf(new Column(row.table(), name));
+                    return values.isEmpty()
+                            || (KnownStates.isLower(known.wholeValueOf(name), row.wholeValueOf(name))
+                                    && (values.size() == 1
+                                            || specification.counters().contains(new Column(row.table(), name))));
+                });
+    }
+
+    /** Returns whether an error handler may have changed a usual row into the given one. */
+    boolean adds(Row row, Row usual) {
         return row.table().equals(usual.table())
-                && usual.differences(row).stream()
-                        .allMatch(column -> !usual.cells().containsKey(column)
-                                || KnownStates.isLower(usual.wholeValueOf(column), row.wholeValueOf(column))
-                                || (mayHaveNewStatus
-                                        && row.hasStatusIn(column)
-                                        && specification.states().isNew(row, column)));
+                && usual.differences(row).stream().allMatch(name -> adds(row, usual, new Column(row.table(), name)));
+    }
+
+    private boolean adds(Row row, Row usual, Column column) {
+        String before = usual.wholeValueOf(column.name());
+        String after = row.wholeValueOf(column.name());
+        boolean isLate = specification.learned.lateTables.contains(row.table());
+        boolean isCounter = specification.counters().contains(column);
+        if (KnownStates.isLower(before, after)) {
+            return isCounter || occasion != Occasion.NO_FAULT;
+        } else if (KnownStates.isLower(after, before)) {
+            // Background work may combine several writes, and a recovery may skip a state.
+            return (isCounter && isLate)
+                    || (occasion != Occasion.NO_FAULT
+                            && (specification.counters().isVersion(column) || countsDown(column, before)));
+        } else if (usual.cells().getOrDefault(column.name(), "").isEmpty()) {
+            return occasion != Occasion.NO_FAULT
+                    || states.valuesOf(column).stream().allMatch(String::isEmpty);
+        }
+        return (occasion == Occasion.INTERRUPTION || (occasion == Occasion.FAULT && isLate))
+                && !specification.settings.compensated().contains(after)
+                && row.hasStatusIn(column.name())
+                && states.isNew(row, column.name());
+    }
+
+    private boolean countsDown(Column column, String usual) {
+        return states.isProcessed(column.table())
+                && states.valuesOf(column).size() == 1
+                && !KnownStates.isLower(RETRIES_MAX, usual);
     }
 }

@@ -32,7 +32,7 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
         RESPONSE,
         TWO_SUCCESSES;
 
-        /** Returns whether the response is wrong regardless of the bookkeeping, because another order explains it. */
+        /** Returns whether the response is that of another order. */
         boolean isOfOtherOrder() {
             return this == STATUSES_OF_RACE || this == STALE_READ;
         }

@@ -105,12 +105,7 @@ final class ClientView {
 
     /** Such a mismatch would only restate the difference in the rows, which has its own finding or its own excuse. */
     private boolean mayShowUnusualRows(ClientMismatch mismatch, Snapshot snapshot) {
-        List<Trial> matches = matchesOf(mismatch.operation(), snapshot);
-        Counts actual = specification.maskExactly(snapshot.rowsOf(mismatch.operation()));
-        boolean ignoresBookkeeping = mismatch.kind().isOfOtherOrder() || mismatch.kind() == Kind.TWO_SUCCESSES;
-        return matches.stream()
-                .noneMatch(trial ->
-                        ignoresBookkeeping || specification.exactRowsOf(trial).equals(actual));
+        return matchesOf(mismatch.operation(), snapshot).isEmpty();
     }
 
     /** Returns the name of a request whose response to an operation contains a text. It sends the final reads again. */
@@ -187,9 +182,11 @@ final class ClientView {
         }
         Match hasBody =
                 (trial, attempt) -> masked(trial.responses).contains(masks.apply(responses.rowOf(attempt, operation)));
-        return sameStatuses.stream().anyMatch(trial -> successes.stream().allMatch(each -> hasBody.test(trial, each)))
-                ? Optional.empty()
-                : Optional.of(firstMismatch(Kind.RESPONSE, operation, successes, sameStatuses.get(0), hasBody));
+        // Under READ COMMITTED, each of two racing requests may return the entity without the change of the other one.
+        return successes.stream()
+                .filter(attempt -> sameStatuses.stream().noneMatch(trial -> hasBody.test(trial, attempt)))
+                .findFirst()
+                .map(wrong -> firstMismatch(Kind.RESPONSE, operation, List.of(wrong), sameStatuses.get(0), hasBody));
     }
 
     /** Says whether a trial has a response like that of an attempt. */

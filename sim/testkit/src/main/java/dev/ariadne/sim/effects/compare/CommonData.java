@@ -5,11 +5,11 @@ import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Operation.Attempt;
+import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Compares the changes of the shared rows and the rows without an owner with the sum of all operations' effects. */
 final class CommonData {
@@ -18,19 +18,15 @@ final class CommonData {
     private final Disturbance disturbance;
     private final RowFindings findings;
     private final SharedSums sums;
-    private final SharedSums sumsOfBookkeeping;
 
-    /** The common data without its bookkeeping, and that bookkeeping. */
     final Counts common;
-
-    final Counts bookkeeping;
 
     /**
      * The common data that no operation explains.
      *
-     * @param wrong the parts of both other components that are failures
+     * @param wrong the part that is a failure
      */
-    record Excess(Counts ofCommon, Counts ofBookkeeping, Counts wrong) {}
+    record Excess(Counts ofCommon, Counts wrong) {}
 
     /** @param earlier the common data that precedes the operations */
     CommonData(
@@ -44,83 +40,89 @@ final class CommonData {
         this.snapshot = snapshot;
         this.disturbance = disturbance;
         this.findings = findings;
-        Counts unmasked = snapshot.common().minus(earlier);
-        common = specification.maskCommon(unmasked);
-        bookkeeping = specification.bookkeepingIn(unmasked);
+        common = specification.maskCommon(snapshot.common().minus(earlier));
         sums = new SharedSums(common);
         sums.addAnythingBetween(specification.learned.rounding.boundsAfter(operations));
-        sums.addAnythingBetween(List.of(Counts.NONE, specification.maskCommon(snapshot.repetitions())));
-        sumsOfBookkeeping = new SharedSums(bookkeeping);
-        sumsOfBookkeeping.addAnythingBetween(specification.learned.rounding.boundsAfter(operations));
+        sums.addAnythingBetween(
+                List.of(Counts.NONE, specification.maskCommon(snapshot.repetitions(specification.masks::apply))));
     }
 
     /** Adds an operation that has had one of the given effects. */
     void addOneOf(List<Effect> alternatives) {
         sums.addOneOf(alternatives.stream().map(Effect::common).distinct().toList());
-        sumsOfBookkeeping.addOneOf(
-                alternatives.stream().map(this::bookkeepingOf).distinct().toList());
     }
 
     /** Adds an operation whose rows match no order. The wrong part of its common data would only restate its finding. */
     void addUnmatched(Operation operation, List<Effect> permitted) {
-        sums.addAnythingBetween(partialResults(operation, permitted, Effect::common));
-        sumsOfBookkeeping.addAnythingBetween(partialResults(operation, permitted, this::bookkeepingOf));
+        sums.addAnythingBetween(partialResults(operation, permitted));
     }
 
-    private List<Counts> partialResults(Operation operation, List<Effect> permitted, Function<Effect, Counts> part) {
-        List<Counts> partial =
-                new ArrayList<>(permitted.stream().map(part).distinct().toList());
+    private List<Counts> partialResults(Operation operation, List<Effect> permitted) {
+        List<Counts> partial = new ArrayList<>(
+                permitted.stream().map(Effect::common).distinct().toList());
         for (Attempt attempt : operation.attempts()) {
-            Counts before = part.apply(specification.after(attempt.step, 0));
+            Counts before = specification.after(attempt.step, 0).common();
             partial.addAll(List.of(
                     before,
-                    part.apply(specification.after(attempt.step, 1)).times(2).minus(before)));
+                    specification.after(attempt.step, 1).common().times(2).minus(before)));
         }
         return partial;
     }
 
-    private Counts bookkeepingOf(Effect effect) {
-        return effect.trial() == null ? Counts.NONE : specification.bookkeepingOf(effect.trial());
-    }
-
     /** Adds the deviations of the common data to the findings. All operations must have been added. */
-    Excess compare(List<Operation> operations, Excuses excuses) {
-        Counts excess = sums.excess();
-        Counts excessOfBookkeeping = sumsOfBookkeeping.excess();
-        Counts wrong =
-                classifyExcess(excess).plus(classifyExcessOfBookkeeping(excessOfBookkeeping, excess, operations));
+    Excess compare(Excuses excuses) {
+        Counts excess = withoutCountedWrites(sums.excess());
+        Counts wrong = classifyExcess(excess);
         if (sums.isIncomplete) {
             excuses.byReason.put(
                     "Too many requests had an unknown result, so each shared number was only checked against its bounds",
                     "no owner");
         }
-        return new Excess(excess, excessOfBookkeeping, wrong);
+        return new Excess(excess, wrong);
     }
 
-    /** Returns the wrong part of the excess. A fault may add to the data that no request changes. */
+    /** A compensation writes a shared row once more, and background work may combine several writes. */
+    private Counts withoutCountedWrites(Counts excess) {
+        Counts counted = excess.filter(row -> row.isNumber()
+                && specification.counters().containsShared(row.place())
+                && (excess.get(row).signum() > 0 || specification.learned.lateTables.contains(row.table())));
+        findings.addDeviationsOfCommon(common, counted);
+        return excess.minus(counted);
+    }
+
+    /** Returns the wrong part of the excess. An error handler may add to the rows without an owner, and to the data that no request changes. */
     private Counts classifyExcess(Counts excess) {
-        Set<String> incomplete = excess.times(-1).positive().places();
-        Counts added = excess.filter(row -> disturbance != Disturbance.NONE
-                && !incomplete.contains(row.place())
-                && !snapshot.reader.isExternal(row.table())
-                && (row.isWhole() ? specification.states().isNew(row) : !specification.isWritten(row.place())));
-        findings.addDeviationsOfCommon(common, added);
-        return excess.minus(added);
+        if (excess.isEmpty()) {
+            return excess;
+        }
+        Additions additions = new Additions(
+                specification,
+                disturbance == Disturbance.NONE ? Additions.Occasion.NO_FAULT : Additions.Occasion.FAULT);
+        Counts internal = excess.filter(row -> !snapshot.reader.isExternal(row.table()));
+        Counts changed = changedRowsIn(internal.filter(Row::isWhole), additions);
+        Counts rest = internal.minus(changed);
+        Set<String> incomplete = rest.times(-1).positive().places();
+        Counts added = rest.filter(row -> !incomplete.contains(row.place())
+                && (row.isWhole() ? additions.mayAdd(row) : !specification.isWritten(row.place())));
+        findings.addDeviationsOfCommon(common, changed.plus(added));
+        return excess.minus(changed).minus(added);
     }
 
-    private Counts classifyExcessOfBookkeeping(Counts excessOfBookkeeping, Counts excess, List<Operation> operations) {
-        Counts expected = bookkeeping.minus(excessOfBookkeeping);
-        Counts tooLow = excessOfBookkeeping.filter(row -> row.isNumber()
-                && excessOfBookkeeping.get(row).signum() < 0
-                && expected.get(row).signum() > 0
-                && !specification.learned.lateTables.contains(row.table()));
-        Counts rest = excessOfBookkeeping
-                .minus(tooLow)
-                .filter(row -> row.isNumber() || !excess.tables().contains(row.table()));
-        if (!rest.isEmpty() && operations.stream().anyMatch(specification::hasUnlearnedBookkeeping)) {
-            rest = rest.filter(row -> !specification.isWritten(row.place()));
+    /** Returns the new rows that replace usual ones, and those usual rows with negative counts. */
+    private Counts changedRowsIn(Counts excess, Additions additions) {
+        List<Row> missing = new ArrayList<>(excess.times(-1).copies().toList());
+        List<Row> usual = new ArrayList<>();
+        List<Row> changed = new ArrayList<>();
+        for (Row row : excess.copies().filter(specification.states()::isNew).toList()) {
+            missing.stream()
+                    .filter(each -> additions.adds(row, each))
+                    .findFirst()
+                    .ifPresent(replaced -> {
+                        missing.remove(replaced);
+                        usual.add(replaced);
+                        changed.add(row);
+                    });
         }
-        findings.addDeviationsOfCommon(bookkeeping, rest);
-        return tooLow;
+        return Counts.of(changed.stream()).minus(Counts.of(usual.stream()));
     }
 }

@@ -8,7 +8,6 @@ import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Orders;
 import dev.ariadne.sim.effects.rows.Snapshot;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +16,8 @@ import java.util.Set;
 /**
  * Compares the data at one moment with the results that the operations so far permit.
  *
- * <p>The comparison first omits the <em>bookkeeping</em>, which is the data with a name from the {@link Vocabulary}. If the other rows of an operation
- * equal those of an order, a difference in the bookkeeping is a {@link Deviation}, unless a number lacks an increment. If they equal those of no order, that is
- * a failure, unless a fault has only caused {@link Additions} or an {@link AbandonedRequest}. Those are deviations too.
+ * <p>Rows that equal those of no order are a failure, unless an error handler has only caused {@link Additions} or an {@link AbandonedRequest}. Such a
+ * difference is a {@link Deviation}.
  */
 public final class Comparison {
     private final Specification specification;
@@ -36,10 +34,7 @@ public final class Comparison {
     /** The part of the common data that no operation explains. That data is the changes of the shared rows together with the rows without an owner. */
     public final Counts excess;
 
-    /** The part of the bookkeeping in the common data that no operation explains. */
-    public final Counts excessOfBookkeeping;
-
-    /** The parts of both excesses that are failures. */
+    /** The part of the excess that is a failure. */
     final Counts wrongCommon;
 
     /** @param earlier the common data that precedes the operations */
@@ -53,13 +48,13 @@ public final class Comparison {
         this.snapshot = snapshot;
         this.disturbance = disturbance;
         findings = new RowFindings(specification, disturbance, snapshot.reader);
-        excuses = new Excuses(specification, snapshot);
+        excuses = new Excuses(specification);
         details = new RowDetails(specification, snapshot, disturbance, findings, excuses);
         commonData = new CommonData(specification, operations.size(), snapshot, earlier, disturbance, findings);
         operations.forEach(this::compare);
-        CommonData.Excess unexplained = commonData.compare(operations, excuses);
+        CommonData.Excess unexplained = commonData.compare(excuses);
         excess = unexplained.ofCommon();
-        excessOfBookkeeping = unexplained.ofBookkeeping();
+
         wrongCommon = unexplained.wrong();
     }
 
@@ -69,7 +64,7 @@ public final class Comparison {
 
     /** Returns whether waiting for the service cannot improve the verdict. */
     boolean isClean() {
-        return findings.suspects.isEmpty() && excess.isEmpty() && wrongCommon.isEmpty();
+        return findings.suspects.isEmpty() && excess.isEmpty();
     }
 
     private void compare(Operation operation) {
@@ -82,15 +77,8 @@ public final class Comparison {
             compareDetails(operation, rows, matches);
             return;
         }
-        List<Effect> logged = permitted.stream()
-                .filter(each -> excuses.logsFailedAttempts(operation, actual.minus(each.owned())))
-                .toList();
-        if (!logged.isEmpty()) {
-            findings.addLogEntries(operation, new RowDiff(logged.get(0).owned(), actual));
-            commonData.addOneOf(logged);
-            return;
-        }
-        AbandonedRequest abandoned = AbandonedRequest.withKnownStatus(specification, operation, rows);
+
+        AbandonedRequest abandoned = AbandonedRequest.withDeclaredStatus(specification, operation, rows);
         if (explainsBy(abandoned, operation)) {
             return;
         } else if (permitted.stream()
@@ -98,7 +86,7 @@ public final class Comparison {
             excuses.byReason.put(
                     "A request that changes a row each time was sent more than " + Orders.COPIES_MAX + " times",
                     operation.id);
-        } else if (explainsByFault(operation, rows, permitted, abandoned.withAnyNewState())) {
+        } else if (explainsByErrorHandler(operation, rows, permitted, abandoned)) {
             return;
         } else {
             // If no order acknowledges both requests of a race, the report shows the result of the first one.
@@ -106,7 +94,14 @@ public final class Comparison {
                     ? List.of(specification.after(
                             operation.attempts().get(operation.attempts().size() - 1).step, 1))
                     : permitted;
-            findings.fail(Mismatch.ofClosest(operation, shown.stream().map(Effect::owned), actual));
+            // A missing entry of a history must not make right rows look like the result of another order.
+            List<Effect> rightOtherwise = shown.stream()
+                    .filter(each -> actual.minus(each.owned()).tables().stream().allMatch(specification::isHistory))
+                    .toList();
+            findings.fail(Mismatch.ofClosest(
+                    operation,
+                    (rightOtherwise.isEmpty() ? shown : rightOtherwise).stream().map(Effect::owned),
+                    actual));
         }
         commonData.addUnmatched(operation, permitted);
     }
@@ -119,22 +114,29 @@ public final class Comparison {
     }
 
     /** A higher number may be a count of attempts, or the status of an abandoned request. The last response decides which is tried first. */
-    private boolean explainsByFault(
-            Operation operation, List<Snapshot.Owned> rows, List<Effect> permitted, AbandonedRequest abandoned) {
+    private boolean explainsByErrorHandler(
+            Operation operation, List<Snapshot.Owned> rows, List<Effect> permitted, AbandonedRequest declared) {
         if (disturbance == Disturbance.NONE || operation.isRace) {
-            return false;
+            return explainsByAdditions(operation, rows, permitted, Additions.Occasion.NO_FAULT)
+                    || (operation.isRace && explainsBy(declared.withAnyNewStatus(), operation));
         }
         findings.suspects.add(operation);
+        AbandonedRequest abandoned = declared.withAnyNewState();
+        Additions.Occasion occasion =
+                operation.attempts().stream().anyMatch(each -> !each.isAcknowledged() || Additions.isDeferred(each))
+                        ? Additions.Occasion.INTERRUPTION
+                        : Additions.Occasion.FAULT;
         return operation.attempts().get(operation.attempts().size() - 1).isAcknowledged()
-                ? explainsByAdditions(operation, rows, permitted) || explainsBy(abandoned, operation)
-                : explainsBy(abandoned, operation) || explainsByAdditions(operation, rows, permitted);
+                ? explainsByAdditions(operation, rows, permitted, occasion) || explainsBy(abandoned, operation)
+                : explainsBy(abandoned, operation) || explainsByAdditions(operation, rows, permitted, occasion);
     }
 
-    private boolean explainsByAdditions(Operation operation, List<Snapshot.Owned> rows, List<Effect> permitted) {
-        Additions additions = new Additions(specification, operation, rows);
+    private boolean explainsByAdditions(
+            Operation operation, List<Snapshot.Owned> rows, List<Effect> permitted, Additions.Occasion occasion) {
+        Additions additions = new Additions(specification, occasion);
         // The largest base leaves the fewest additions. A smaller one would treat a changed row as a new one.
         Optional<List<Snapshot.Owned>> usual = permitted.stream()
-                .flatMap(base -> additions.removeFrom(base).stream())
+                .flatMap(base -> additions.removeFrom(rows, base).stream())
                 .max(Comparator.comparingInt(List::size));
         usual.ifPresent(usualRows -> {
             Counts masked = specification.maskOwned(usualRows);

@@ -7,7 +7,6 @@ import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Row;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import dev.ariadne.sim.observe.RowChange;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -66,20 +65,13 @@ public record Deviation(
                         : change.column().substring(column.length()) + " is " + line.after() + " instead of "
                                 + line.before();
         int step = specification.firstWriterOf(Set.of(place));
-        Former former =
-                Vocabulary.isUpdateTime(change.column()) && change.after().equals("null")
-                        ? Former.withoutEvidence(step)
-                        : Former.doubtfulData(step, evidence);
+        Former former = Former.doubtfulData(step, evidence);
         return new Deviation(operation, kind, place, occasion + place + claim, "", diff, evidence, former);
     }
 
     /** Returns the request at whose line the report places the difference. */
     int step() {
         return former.step();
-    }
-
-    Deviation formerly(Former old) {
-        return new Deviation(operation, kind, place, claim, status, diff, evidence, old);
     }
 
     /** Returns the statuses of a changed cell or an added row that replace a usual value. The text of an error replaces none. */

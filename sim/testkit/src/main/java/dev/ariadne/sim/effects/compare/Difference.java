@@ -5,21 +5,15 @@ import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.observe.WrongData;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One kind of wrong data in a run.
  *
  * @param step the request that the report names
  * @param identity names the request and the tables. Version 0.6.0 identified a finding by this text, so it must not change.
- * @param former null if version 0.7.0 gave this difference the same ID
+ * @param formers the other IDs that version 0.7.0 may have given this difference
  */
-public record Difference(
-        int step,
-        String identity,
-        Evidence evidence,
-        WrongData data,
-        @Nullable Former former) {
+public record Difference(int step, String identity, Evidence evidence, WrongData data, List<Former> formers) {
     /** The parts of the ID that version 0.7.0 gave a difference. Users keep that ID in their accepted findings. */
     public record Former(String title, int step, Evidence evidence) {
         static Former failure(int step, Evidence evidence) {
@@ -37,11 +31,11 @@ public record Difference(
     }
 
     public Difference(int step, String identity, Evidence evidence, WrongData data) {
-        this(step, identity, evidence, data, null);
+        this(step, identity, evidence, data, List.of());
     }
 
     Difference formerly(Former old) {
-        return new Difference(step, identity, evidence, data, old);
+        return new Difference(step, identity, evidence, data, List.of(old));
     }
 
     /**

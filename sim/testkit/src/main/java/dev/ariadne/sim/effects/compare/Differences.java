@@ -2,20 +2,25 @@ package dev.ariadne.sim.effects.compare;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.compare.Difference.Former;
+import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
+import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Orders;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.StoredRow;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Groups the mismatches and the visible deviations of a comparison, and describes the first of each group. */
 final class Differences {
+    /** Each such line doubles the number of former IDs. */
+    private static final int OMITTED_LINES_MAX = 4;
+
     private final Specification specification;
     private final Comparison comparison;
     private final List<Operation> operations;
@@ -48,22 +56,35 @@ final class Differences {
         this.operations = operations;
     }
 
-    List<Difference> all() {
+    /** @param wrongCommon the wrong part of the common data */
+    List<Difference> all(Counts wrongCommon) {
         Stream<Case> ofOwners = comparison.findings.mismatches.stream()
                 .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), "", each.former()));
         Stream<Case> ofCommon = Stream.of(
-                        comparison.wrongCommon.filter(Row::isWhole),
-                        comparison.wrongCommon.filter(row -> !row.isWhole()))
+                        wrongCommon.filter(row -> row.isWhole() && !isHistory(row.table())),
+                        wrongCommon.filter(row -> row.isWhole() && isHistory(row.table())),
+                        wrongCommon.filter(row -> !row.isWhole()))
                 .filter(excess -> !excess.isEmpty())
                 .map(this::caseOf);
-        List<Case> cases = Stream.concat(ofOwners, ofCommon).toList();
+        List<Case> cases = new ArrayList<>();
+        ListMultimap<String, Case> ofHistories = LinkedListMultimap.create();
+        Stream.concat(ofOwners, ofCommon).forEach(found -> {
+            Set<String> tables = found.diff.tables(RowDiff.Kind.values());
+            if (found.former == null && !tables.isEmpty() && tables.stream().allMatch(this::isHistory)) {
+                tables.forEach(table -> ofHistories.put(table, found));
+            } else {
+                cases.add(found);
+            }
+        });
         ImmutableListMultimap<String, Case> byHeadline = Multimaps.index(cases, this::headline);
         // The first case of a headline stands for all of them. A case with other evidence may show another bug.
         Stream<List<Case>> further = Multimaps.asMap(Multimaps.index(cases, this::evidenceOf)).values().stream()
                 .filter(group ->
                         !group.contains(byHeadline.get(headline(group.get(0))).get(0)));
-        return Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
-                .map(this::describeFailure)
+        return Stream.concat(
+                        Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
+                                .map(this::describeFailure),
+                        ofHistories.keySet().stream().map(table -> describeHistory(table, ofHistories.get(table))))
                 .toList();
     }
 
@@ -88,26 +109,89 @@ final class Differences {
     private Difference describeFailure(List<Case> group) {
         Case first = group.get(0);
         List<String> remarks = new ArrayList<>(first.remark.lines().toList());
-        Set<String> tables = first.diff.tables(RowDiff.Kind.values());
-        if (!tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
-            remarks.add("If this data is only a history, add " + Learned.settingFor(tables) + ".");
+        if (first.former != null) {
+            Set<String> places = Set.of(first.diff.lines.get(0).label());
+            remarks.add("If these numbers may begin again, add " + Learned.settingFor(places) + ".");
+        } else if (mayBeAsynchronousLog(first.diff)) {
+            remarks.add("If that table is only a log, add "
+                    + Learned.settingFor(first.diff.tables(RowDiff.Kind.values())) + ".");
         }
-        Former withoutAmounts = Former.failure(first.steps.get(0), evidenceWithoutAmounts(first));
-        return describe(group, headline(first), evidenceOf(first), remarks)
-                .formerly(Objects.requireNonNullElse(first.former, withoutAmounts));
+        Difference found = describe(group, headline(first), evidenceOf(first), remarks);
+        return new Difference(found.step(), found.identity(), found.evidence(), found.data(), formersOf(first));
+    }
+
+    /** No check can distinguish a lost entry of an audit log from one of a ledger. The user decides that once for the table. */
+    private Difference describeHistory(String table, List<Case> group) {
+        Case first = group.get(0);
+        List<String> remarks = new ArrayList<>(first.remark.lines().toList());
+        remarks.add("This finding covers every difference in " + table + ". If that table is only a log, add "
+                + Learned.settingFor(Set.of(table)) + ".");
+        Difference found = describe(group, headline(first), Evidence.of(Evidence.Kind.TABLE, table), remarks);
+        return new Difference(
+                specification.firstWriterOf(Set.of(table)),
+                found.identity(),
+                found.evidence(),
+                found.data(),
+                group.stream()
+                        .flatMap(each -> formersOf(each).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    /** Version 0.7.0 omitted counters, times and errors from an ID if their names suggested that, and doubted a difference only in them. */
+    private List<Former> formersOf(Case found) {
+        if (found.former != null) {
+            return List.of(found.former);
+        }
+        List<RowDiff.Line> lines = found.diff.lines;
+        Set<RowDiff.Line> optional = lines.stream()
+                .filter(this::mayHaveBeenOmitted)
+                .limit(OMITTED_LINES_MAX)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        List<Former> formers = new ArrayList<>();
+        for (Set<RowDiff.Line> omitted : Sets.powerSet(optional)) {
+            List<Evidence> kept = lines.stream()
+                    .filter(line -> !omitted.contains(line))
+                    .map(RowDiff.Line::evidence)
+                    .toList();
+            if (omitted.isEmpty() || !kept.isEmpty()) {
+                formers.add(Former.failure(
+                        found.steps.get(0),
+                        Evidence.of(Evidence.Kind.REQUEST, subjectOf(found)).and(Evidence.ofAll(kept))));
+            }
+        }
+        if (lines.size() == 1 && lines.get(0).kind() == RowDiff.Kind.CHANGED) {
+            formers.add(Deviation.of(
+                            specification,
+                            Disturbance.NONE,
+                            found.operation,
+                            Deviation.Kind.STORED,
+                            found.diff,
+                            lines.get(0))
+                    .former());
+        }
+        return formers;
+    }
+
+    private boolean mayHaveBeenOmitted(RowDiff.Line line) {
+        Column column = new Column(line.table(), line.whole().get().column());
+        return !specification.writes(line.table())
+                || (line.kind() == RowDiff.Kind.CHANGED
+                        && (specification.counters().contains(column)
+                                || specification.counters().containsShared(column.place())
+                                || List.of(line.before(), line.after()).contains(StoredRow.TIME)
+                                || line.before().equals("null")));
     }
 
     private Evidence evidenceOf(Case found) {
-        return evidenceWithoutAmounts(found).and(found.diff.evidenceOfAmounts());
-    }
-
-    private Evidence evidenceWithoutAmounts(Case found) {
-        return Evidence.of(Evidence.Kind.REQUEST, subjectOf(found)).and(found.diff.evidence());
+        return Evidence.of(Evidence.Kind.REQUEST, subjectOf(found))
+                .and(found.diff.evidence())
+                .and(found.diff.evidenceOfAmounts());
     }
 
     private Case caseOf(Counts excess) {
         CommonData data = comparison.commonData;
-        Counts actual = data.common.plus(data.bookkeeping.filter(Row::isNumber));
+        Counts actual = data.common;
         RowDiff diff = new RowDiff(actual.minus(excess), actual);
         if (excess.rows().noneMatch(Row::isWhole)) {
             return caseOf(null, diff, "All operations share these rows. The table shows their total change.", null);
@@ -228,16 +312,16 @@ final class Differences {
                 .toList();
     }
 
-    /** A history has a telling name, or it is the only table that grows when a request that writes several tables is repeated. */
-    private boolean looksLikeHistory(String table) {
-        return Vocabulary.HISTORY.matches(table)
-                || Orders.upTo(specification.settings.requests().size()).stream()
-                        .anyMatch(step -> specification.changeOf(step).tables().size() > 1
-                                && specification
-                                        .after(step, 2)
-                                        .all()
-                                        .minus(specification.after(step, 1).all())
-                                        .tables()
-                                        .equals(Set.of(table)));
+    private boolean isHistory(String table) {
+        return !comparison.snapshot.reader.isExternal(table) && specification.isHistory(table);
+    }
+
+    private boolean mayBeAsynchronousLog(RowDiff diff) {
+        Set<String> tables = diff.tables(RowDiff.Kind.values());
+        return tables.size() == 1
+                && tables.stream()
+                        .allMatch(table -> !comparison.snapshot.reader.isExternal(table)
+                                && specification.learned.lateTables.contains(table)
+                                && specification.isOnlyAppended(table));
     }
 }

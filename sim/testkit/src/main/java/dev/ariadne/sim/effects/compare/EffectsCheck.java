@@ -7,6 +7,7 @@ import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
+import dev.ariadne.sim.effects.rows.KeyCounters;
 import dev.ariadne.sim.effects.rows.Observer;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Operation.Attempt;
@@ -14,8 +15,10 @@ import dev.ariadne.sim.effects.rows.Operation.Outcome;
 import dev.ariadne.sim.effects.rows.Orders;
 import dev.ariadne.sim.effects.rows.Request;
 import dev.ariadne.sim.effects.rows.Responses;
+import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Service;
 import dev.ariadne.sim.effects.rows.Settings;
+import dev.ariadne.sim.effects.rows.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +46,7 @@ public final class EffectsCheck {
     private final List<Operation> controls = new ArrayList<>();
 
     /** The common data and the number of events that precede this check, because its run has learned the effects itself. */
-    private final Counts earlierCommon;
+    private Counts earlierCommon;
 
     private final long earlierEvents;
 
@@ -64,6 +67,7 @@ public final class EffectsCheck {
         observer = new Observer(settings, service);
         priming = observer.prime();
         Learned learned = learning.get();
+        observer.reader.addReferences(learned.references);
         service.idle(learned.commonWait);
         Masks masks = learned.masks.copy();
         masks.hideValuesOfRun(learned.primed, observer.share(learned.sharedRows));
@@ -241,8 +245,12 @@ public final class EffectsCheck {
         ClientView.Mismatches ofResponses = clientView.compare(
                 Stream.concat(ofLoad.stream(), priming.stream()).toList(), comparison.findings.deviations);
         Visibility visibility = new Visibility(comparison.findings.deviations, ofResponses.ofDeviations, clientView);
+        Counts ofKeys = skippedKeysIn(comparison.wrongCommon);
+        ofKeys.places()
+                .forEach(place ->
+                        visibility.invisiblePlaces.put(place, "it follows generated keys, which may have gaps"));
         Differences ofRows = new Differences(specification, comparison, operations);
-        List<Difference> differences = new ArrayList<>(ofRows.all());
+        List<Difference> differences = new ArrayList<>(ofRows.all(comparison.wrongCommon.minus(ofKeys)));
         differences.addAll(ClientMismatch.describe(ofResponses.wrong.stream(), specification.settings.requests()));
         differences.addAll(ofRows.ofDeviations(visibility.visible));
         differences.addAll(ofFurtherDatabases);
@@ -257,6 +265,36 @@ public final class EffectsCheck {
                         comparison.excuses.byReason,
                         visibility.invisiblePlaces,
                         observer.reader));
+    }
+
+    /** Returns the part of an excess that is only a gap in generated keys. Further operations show which shared numbers follow such keys. */
+    private Counts skippedKeysIn(Counts excess) {
+        if (excess.rows().noneMatch(Row::isNumber)) {
+            return Counts.NONE;
+        }
+        Counts before = observer.snapshot().common();
+        boolean hasSucceeded = true;
+        try {
+            observer.prime();
+        } catch (IllegalStateException unavailable) {
+            hasSucceeded = false;
+        }
+        awaitEffects();
+        Snapshot now = observer.snapshot();
+        earlierCommon = earlierCommon.plus(now.common().minus(before));
+        if (!hasSucceeded) {
+            return Counts.NONE;
+        }
+        Counts generators = observer.keyCounters()
+                .following(
+                        now,
+                        (row, column) -> KeyCounters.isAssignedKey(row, column)
+                                || specification.numbering().contains(column));
+        Counts positions = observer.keyCounters().following(now, KeyCounters::isKey);
+        // A total that has counted a rejected row also follows the database's own keys, because that row has used one.
+        return excess.filter(row -> generators.get(row).signum() > 0
+                || (positions.get(row).signum() > 0
+                        && (excess.get(row).signum() < 0 || specification.learned.lateTables.contains(row.table()))));
     }
 
     private List<String> gaps(Map<String, String> invisiblePlaces) {

@@ -133,13 +133,12 @@ public record EffectsSummary(
         Counts common = specification
                 .effectOf(after)
                 .common()
-                .minus(specification.effectOf(before).common())
-                .plus(specification
-                        .bookkeepingOf(after)
-                        .minus(specification.bookkeepingOf(before))
-                        .filter(Row::isNumber));
+                .minus(specification.effectOf(before).common());
         return new Changes(
-                new RowDiff(specification.exactRowsOf(before), specification.exactRowsOf(after)).changes(),
+                new RowDiff(
+                                specification.effectOf(before).owned(),
+                                specification.effectOf(after).owned())
+                        .changes(),
                 new RowDiff(Counts.NONE, common.filter(Row::isWhole)).changes(),
                 new RowDiff(Counts.NONE, common.filter(row -> !row.isWhole())).changes());
     }

@@ -63,8 +63,7 @@ final class KeyGraph {
 
     /** Returns the rows, with each key replaced by the name under which it was saved, or else by a description of its row. */
     Counts of(List<Snapshot.Owned> all, Operation operation, Set<String> names) {
-        List<Snapshot.Owned> rows =
-                all.stream().filter(specification::isCompared).toList();
+        List<Snapshot.Owned> rows = specification.compared(all);
         Multiset<String> uses = HashMultiset.create();
         rows.forEach(row -> comparedLinks(row).values().forEach(uses::add));
         Map<String, String> targets = new HashMap<>();

@@ -2,12 +2,10 @@ package dev.ariadne.sim.effects.compare;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.effects.rows.Column;
-import dev.ariadne.sim.effects.rows.Counts;
-import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.StoredRow;
-import dev.ariadne.sim.observe.RowChange;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,30 +15,32 @@ import java.util.stream.Stream;
 
 /** The rows and the values that operations have without faults, either at their end or between two of their commits. */
 final class KnownStates {
-    private final Masks masks;
+
     private final SetMultimap<Column, String> finalValues = HashMultimap.create();
     private final SetMultimap<Column, String> passingValues = HashMultimap.create();
     private final Set<Row> finalRows = new HashSet<>();
     private final Set<Row> passingRows = new HashSet<>();
 
-    /** The final and the passing rows, without their bookkeeping. */
-    private final Set<Row> rows = new HashSet<>();
+    /** The tables whose rows the service completes after their first commit, such as jobs. */
+    private final Set<String> processedTables = new HashSet<>();
 
     KnownStates(Learned learned, Masks masks) {
-        this.masks = masks;
+
         for (Trial trial : learned.trials) {
-            trial.newRows().rows().map(masks::applyExactly).forEach(finalRows::add);
+            trial.newRows().rows().map(masks::apply).forEach(finalRows::add);
         }
         finalRows.forEach(row -> add(row, finalValues));
         for (Row row : learned.passingRows) {
-            Row passing = generalize(masks.applyExactly(row));
+            Row passing = generalize(masks.apply(row));
             passingRows.add(passing);
             add(passing, passingValues);
         }
+        processedTables.addAll(learned.lateTables);
+        unfinishedRows().forEach(row -> processedTables.add(row.table()));
     }
 
-    private void add(Row masked, SetMultimap<Column, String> values) {
-        rows.add(masks.withoutBookkeeping(masked));
+    private static void add(Row masked, SetMultimap<Column, String> values) {
+
         masked.cells().forEach((name, value) -> values.put(new Column(masked.table(), name), value));
     }
 
@@ -60,7 +60,7 @@ final class KnownStates {
 
     /** Returns whether no operation has had a masked row. */
     boolean isNew(Row row) {
-        return !rows.contains(row) && !rows.contains(generalize(row));
+        return !finalRows.contains(row) && !passingRows.contains(generalize(row));
     }
 
     /** Returns whether no row has had the value of a cell. A number must also exceed all known ones, because a lower number is a loss. */
@@ -72,21 +72,25 @@ final class KnownStates {
                 .noneMatch(known -> known.equals(value) || isLower(value, known));
     }
 
-    /**
-     * Returns whether a number lacks an increment, so that it has the value of an earlier state. Any other lower number may count down, as the
-     * remaining retries of a job do. Outside a race, the whole row must have an earlier state, because a recovery that skips a state also leaves a lower
-     * version.
-     *
-     * @param actual the exactly masked rows that contain the number
-     */
-    boolean lacksIncrement(RowChange change, Counts actual, Operation operation) {
-        Column column = new Column(change.table(), change.column());
-        return isLower(change.after(), change.before())
-                && ((operation.isRace && finalValues.containsEntry(column, change.after()))
-                        || actual.rows()
-                                .filter(row -> row.table().equals(change.table()))
-                                .filter(row -> row.wholeValueOf(change.column()).equals(change.after()))
-                                .anyMatch(row -> finalRows.contains(row) || passingRows.contains(generalize(row))));
+    /** Returns the rows that exist only between the commits of an operation. */
+    Set<Row> unfinishedRows() {
+        return Sets.difference(passingRows, finalRows);
+    }
+
+    /** Returns whether a cell has a value that exists only between the commits of an operation. */
+    boolean isUnfinished(Row row, String name) {
+        Column column = new Column(row.table(), name);
+        return passingValues.containsEntry(column, row.wholeValueOf(name))
+                && !finalValues.containsEntry(column, row.wholeValueOf(name));
+    }
+
+    boolean isProcessed(String table) {
+        return processedTables.contains(table);
+    }
+
+    /** Returns all values that a column has without faults. */
+    Set<String> valuesOf(Column column) {
+        return Sets.union(finalValues.get(column), passingValues.get(column));
     }
 
     static boolean isLower(String one, String other) {

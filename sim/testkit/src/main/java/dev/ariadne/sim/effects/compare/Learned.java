@@ -1,10 +1,12 @@
 package dev.ariadne.sim.effects.compare;
 
+import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Row;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +29,13 @@ public final class Learned implements Serializable {
     /** The shared columns of which only the total is compared, because equal operations change different rows. */
     public final Set<String> summed = new TreeSet<>();
 
-    /** The shared columns that equal operations change equally, but whose names suggest that they count attempts or allocate keys. */
-    public final Set<String> sharedBookkeeping = new TreeSet<>();
+    /** The table to which each column refers that the schema does not declare as a foreign key. */
+    public final Map<Column, String> references = new LinkedHashMap<>();
+
+    /** The changes of whole rows after their responses, and those between the commits of an operation. */
+    public final List<Counts> lateChanges = new ArrayList<>();
+
+    public final List<Counts> commits = new ArrayList<>();
 
     /** The rows that an operation has between its commits. Only the learning run records them, because races need none. */
     public final Set<Row> passingRows = new LinkedHashSet<>();

@@ -17,7 +17,6 @@ import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Snapshot;
 import dev.ariadne.sim.effects.rows.StoredRow;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,18 +48,10 @@ public final class Masks implements Serializable {
     /** A word of a varying column is compared only if this many trials agree on it. Fewer could agree by chance. */
     private static final int STABLE_TRIALS_MIN = 4;
 
-    /** A column named like a version is not bookkeeping if it distinguishes this many rows of an operation. */
-    private static final int NUMBERED_ROWS_MIN = 3;
-
     private final Map<String, Mask> byColumn = new TreeMap<>();
     private final VaryingNames varyingNames = new VaryingNames();
 
-    /** The columns that have the name of bookkeeping, but distinguish the rows of an operation. */
-    private final Set<Column> numbering = new HashSet<>();
-
-    private final Map<Column, Boolean> bookkeeping = new HashMap<>();
     private final Map<Row, Row> masked = new HashMap<>();
-    private final Map<Row, Row> maskedExactly = new HashMap<>();
 
     private enum Level {
         NONE(""),
@@ -118,7 +109,7 @@ public final class Masks implements Serializable {
     Masks copy() {
         Masks copy = new Masks();
         copy.byColumn.putAll(byColumn);
-        copy.numbering.addAll(numbering);
+
         copy.varyingNames.addAll(varyingNames);
         return copy;
     }
@@ -144,9 +135,6 @@ public final class Masks implements Serializable {
         for (Column column : samples.keySet()) {
             if (!byColumn.containsKey(column.place())) {
                 byColumn.put(column.place(), choose(samples.get(column)));
-                if (numbersRows(samples.get(column))) {
-                    numbering.add(column);
-                }
             }
         }
         return this;
@@ -183,12 +171,6 @@ public final class Masks implements Serializable {
 
     private static Stream<Sample> samplesOf(List<SampleGroup> groups) {
         return groups.stream().flatMap(group -> group.samples.stream());
-    }
-
-    private static boolean numbersRows(List<SampleGroup> groups) {
-        return samplesOf(groups).anyMatch(sample -> sample.values.size() >= NUMBERED_ROWS_MIN)
-                && samplesOf(groups)
-                        .allMatch(sample -> Set.copyOf(sample.values).size() == sample.values.size());
     }
 
     private static Mask choose(List<SampleGroup> groups) {
@@ -242,7 +224,7 @@ public final class Masks implements Serializable {
                     && pair.get(0).stored().identity.equals(pair.get(1).stored().identity)) {
                 for (String column : old.differences(current)) {
                     Set<String> values = Set.copyOf(valuesOf(List.of(old, current), column));
-                    if (values.stream().noneMatch(Masks::hasDigit) && !Vocabulary.isBookkeeping(column)) {
+                    if (values.stream().noneMatch(Masks::hasDigit)) {
                         byColumn.merge(
                                 old.table() + "." + column,
                                 new Mask(Level.RESTART, values),
@@ -262,7 +244,7 @@ public final class Masks implements Serializable {
     void hideValuesOfRun(Counts learned, Counts ofRun) {
         Function<Counts, SetMultimap<String, String>> byName = rows -> {
             SetMultimap<String, String> values = TreeMultimap.create();
-            rows.map(this::applyExactly)
+            rows.map(this::apply)
                     .rows()
                     .forEach(row ->
                             row.cells().forEach((column, value) -> values.put(row.table() + "." + column, value)));
@@ -277,19 +259,13 @@ public final class Masks implements Serializable {
             }
         });
         masked.clear();
-        maskedExactly.clear();
-    }
-
-    /** Returns the part of a row in which a difference is a failure. */
-    public Row apply(Row row) {
-        return masked.computeIfAbsent(row, any -> withoutBookkeeping(applyExactly(row)));
     }
 
     /** Returns the part of a row on which equal operations agree. */
-    public Row applyExactly(Row row) {
+    public Row apply(Row row) {
         return !row.isWhole()
                 ? row
-                : maskedExactly.computeIfAbsent(row, any -> {
+                : masked.computeIfAbsent(row, any -> {
                     Map<String, String> cells = new LinkedHashMap<>();
                     varyingNames.generalize(row).cells().forEach((name, value) -> {
                         Mask mask = byColumn.get(row.table() + "." + name);
@@ -300,33 +276,16 @@ public final class Masks implements Serializable {
                 });
     }
 
-    Row withoutBookkeeping(Row row) {
-        return row.isWhole() ? row.withCells(name -> !isBookkeeping(new Column(row.table(), name))) : row;
-    }
-
-    /** Returns whether a column's name suggests that it counts or describes attempts, so that most differences in it are only deviations. */
-    boolean isBookkeeping(Column column) {
-        return bookkeeping.computeIfAbsent(column, any -> Vocabulary.isBookkeeping(column.name()))
-                && !numbering.contains(column);
-    }
-
-    public boolean isBookkeeping(Row part) {
-        return !part.isWhole()
-                && part.cells().keySet().stream().anyMatch(name -> isBookkeeping(new Column(part.table(), name)));
-    }
-
     /** See {@link ColumnMask#detail}. */
     int detailOf(Column column) {
         Mask mask = byColumn.getOrDefault(column.place(), new Mask(Level.NONE, Set.of()));
-        return isBookkeeping(column)
-                ? 0
-                : switch (mask.level) {
-                    case PRESENCE, RESTART -> 0;
-                    case VALUE -> 1;
-                    case WORDS_WITH_DIGITS -> 2;
-                    case VARYING_WORDS -> 2 + mask.stable.size();
-                    case NONE -> ColumnMask.EXACT;
-                };
+        return switch (mask.level) {
+            case PRESENCE, RESTART -> 0;
+            case VALUE -> 1;
+            case WORDS_WITH_DIGITS -> 2;
+            case VARYING_WORDS -> 2 + mask.stable.size();
+            case NONE -> ColumnMask.EXACT;
+        };
     }
 
     /** Returns the reason for each column that is not compared exactly. */

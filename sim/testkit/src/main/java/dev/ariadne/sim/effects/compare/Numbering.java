@@ -47,7 +47,17 @@ final class Numbering {
         }
     }
 
-    Numbering(List<Trial> trials) {
+    /** The trials before the restart suffice, because a restart that resets the counter is the bug to find. */
+    Numbering(Learned learned) {
+        learn(learned.trials.stream().filter(trial -> trial.precedesRestart).toList());
+        learn(learned.trials);
+    }
+
+    boolean contains(Column column) {
+        return columns.contains(column);
+    }
+
+    private void learn(List<Trial> trials) {
         SetMultimap<Entry, Trial> owners = HashMultimap.create();
         trials.forEach(trial -> trial.rows.forEach(row -> entriesOf(row).forEach(entry -> owners.put(entry, trial))));
         SetMultimap<Column, Entry> byColumn = HashMultimap.create();

@@ -7,13 +7,12 @@ import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Snapshot;
-import dev.ariadne.sim.effects.rows.Vocabulary;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Compares the references, the bookkeeping, the dates and the numbers of an operation whose masked rows equal those of an order. */
+/** Compares the references, the additions, the dates and the numbers of an operation whose masked rows equal those of an order. */
 final class RowDetails {
     private final Specification specification;
     private final Snapshot snapshot;
@@ -41,7 +40,7 @@ final class RowDetails {
         duplicates = new DuplicateNumbers(specification, findings);
     }
 
-    /** @param rows equal the rows of each match, except for their bookkeeping */
+    /** @param rows equal the rows of each match, because they lack any additions */
     void compare(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {
         List<Trial> trials = matches.stream()
                 .flatMap(each -> Stream.ofNullable(each.trial()))
@@ -50,7 +49,7 @@ final class RowDetails {
         excuses.compareResponses(operation, matches);
 
         if (trials.size() == matches.size()) {
-            compareExactly(operation, trials);
+            recordAdditions(operation, matches.get(0));
             compareDates(operation, rows, trials);
         }
         duplicates.check(operation, snapshot.rowsOf(operation), trials);
@@ -66,34 +65,11 @@ final class RowDetails {
         }
     }
 
-    /** Compares the bookkeeping and the additions of a fault. */
-    private void compareExactly(Operation operation, List<Trial> trials) {
-        Counts actual = specification.maskExactly(snapshot.rowsOf(operation));
-        List<Counts> candidates =
-                trials.stream().map(specification::exactRowsOf).distinct().toList();
-        if (candidates.contains(actual)) {
-            return;
+    private void recordAdditions(Operation operation, Effect match) {
+        Counts actual = specification.maskOwned(snapshot.rowsOf(operation));
+        if (!actual.equals(match.owned())) {
+            findings.addDeviations(new Mismatch(operation, match.owned(), actual), Deviation.Kind.STORED);
         }
-        Mismatch mismatch = Mismatch.ofClosest(operation, candidates.stream(), actual);
-        if (candidates.stream().allMatch(expected -> lacksIncrement(operation, expected, actual))) {
-            findings.fail(mismatch);
-        } else if (!findings.suspects.contains(operation) && specification.hasUnlearnedBookkeeping(operation)) {
-            excuses.byReason.put(
-                    "A request that changes a counter each time was sent more often than without faults", operation.id);
-        } else {
-            findings.addDeviations(mismatch, Deviation.Kind.STORED);
-        }
-    }
-
-    /** Background work may combine several changes of a row, and racing copies of a request may share one write. Both increment a version only once. */
-    private boolean lacksIncrement(Operation operation, Counts expected, Counts actual) {
-        boolean hasRacingCopies = operation.isRace
-                && operation.copiesOf(operation.tail.get(0).step).size() > 1;
-        return new RowDiff(expected, actual)
-                .changes().stream()
-                        .anyMatch(change -> !specification.learned.lateTables.contains(change.table())
-                                && !(hasRacingCopies && Vocabulary.isVersion(change.column()))
-                                && specification.states().lacksIncrement(change, actual, operation));
     }
 
     /** A date may depend on a fault or on shared state, as the next free delivery day does. A date that no request moves is only a deviation. */
@@ -113,7 +89,7 @@ final class RowDetails {
         }
         for (Dates.Shift shift : fewest) {
             Mismatch mismatch = new Mismatch(operation, shift.asRow(shift.expected()), shift.asRow(shift.actual()));
-            if (dates.isMovedByRequests(shift.column()) && !specification.masks.isBookkeeping(shift.column())) {
+            if (dates.isMovedByRequests(shift.column())) {
                 findings.fail(mismatch);
             } else {
                 findings.addDeviations(mismatch, Deviation.Kind.DATE);

@@ -157,7 +157,7 @@ final class RowDiff {
         List<Evidence> amounts = new ArrayList<>();
         for (Row extra : extraRows) {
             extra.cells().forEach((column, value) -> {
-                if (StoredRow.isAmount(column, value)) {
+                if (StoredRow.IS_NUMBER.test(value)) {
                     closestExpectedRow(extra, column)
                             .map(row -> Direction.ofValues(value, row.wholeValueOf(column)))
                             .ifPresent(direction -> amounts.add(evidenceOf(extra.table(), column, direction)));

@@ -69,12 +69,6 @@ final class RowFindings {
         deviations.addAll(deviationsOf(null, Deviation.Kind.STORED, new RowDiff(actual.minus(surplus), actual)));
     }
 
-    /** Adds the rows that a failed attempt has left in a log. */
-    void addLogEntries(Operation operation, RowDiff diff) {
-        Former former = Former.withoutEvidence(specification.firstWriterOf(diff.tables(RowDiff.Kind.values())));
-        deviationsOf(operation, Deviation.Kind.STORED, diff).forEach(each -> deviations.add(each.formerly(former)));
-    }
-
     private List<Deviation> deviationsOf(@Nullable Operation operation, Deviation.Kind kindInDatabase, RowDiff diff) {
         return diff.lines.stream()
                 .map(line -> {

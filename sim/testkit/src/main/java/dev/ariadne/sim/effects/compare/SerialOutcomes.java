@@ -167,8 +167,8 @@ public final class SerialOutcomes {
             }
             Optional<String> excuse = excuseOfOrder(actual, permitted, circumstances.ordersIfRejected, compared)
                     .or(() -> excuseOfTables(closest.diff, end, circumstances));
-            return Optional.of(
-                    new Mismatch(describe(closest), wrongColumnsOf(closest.expected, actual), excuse.orElse(null), List.of()));
+            return Optional.of(new Mismatch(
+                    describe(closest), wrongColumnsOf(closest.expected, actual), excuse.orElse(null), List.of()));
         });
     }
 
@@ -304,7 +304,10 @@ public final class SerialOutcomes {
 
     /** Returns the primary key of a masked row in parentheses, or an empty string. */
     private String keyOf(Row masked, Counts unmasked) {
-        Row whole = unmasked.rows().filter(row -> masks().apply(row).equals(masked)).findFirst().orElse(masked);
+        Row whole = unmasked.rows()
+                .filter(row -> masks().apply(row).equals(masked))
+                .findFirst()
+                .orElse(masked);
         List<String> cells = start.stream()
                 .filter(table -> table.name().equals(whole.table()))
                 .flatMap(table -> table.key().stream())
@@ -334,23 +337,17 @@ public final class SerialOutcomes {
     /** Says why the tables of a difference may be right, if there is a reason. */
     private Optional<String> excuseOfTables(RowDiff diff, List<Table> end, Circumstances circumstances) {
         List<String> statements = circumstances.statements;
-        if (circumstances.hasIgnoredFailure
-                && diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED).isEmpty()
-                && diff.tables(RowDiff.Kind.MISSING).stream().allMatch(table -> OrderRules.isLog(table, statements))) {
-            return Optional.of("the service has ignored the failure, and a log may have gaps");
-        } else if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
+        if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
             return Optional.empty();
         }
         Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);
-        if (extra.stream().allMatch(table -> OrderRules.isLog(table, statements))) {
-            return Optional.of("a log may record each attempt");
-        } else if (!schema.isGenerated) {
+        if (!schema.isGenerated) {
             return Optional.empty();
         }
         List<MissingConstraint> constraints = new ArrayList<>();
         for (int index = 0; index < start.size(); index++) {
             Table table = end.get(index);
-            if (extra.contains(table.name()) && !OrderRules.isLog(table.name(), statements)) {
+            if (extra.contains(table.name())) {
                 Counts old =
                         countsOf(table, HashMultiset.create(start.get(index).rows()));
                 Counts actual = countsOf(table, LinkedHashMultiset.create(table.rows()));

@@ -2,22 +2,22 @@ package dev.ariadne.sim.effects.compare;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.TreeMultimap;
-import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Operation.Attempt;
 import dev.ariadne.sim.effects.rows.Operation.Outcome;
 import dev.ariadne.sim.effects.rows.Orders;
+import dev.ariadne.sim.effects.rows.Repetitions;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Settings;
 import dev.ariadne.sim.effects.rows.Snapshot;
-import dev.ariadne.sim.effects.rows.Vocabulary;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -41,20 +41,20 @@ public final class Specification {
     final Masks masks;
     private final ListMultimap<List<Integer>, Trial> byOrder;
     private final Map<Trial, Effect> effects = new HashMap<>();
-    private final Map<Trial, Counts> exactRows = new HashMap<>();
-    private final Map<Trial, Counts> bookkeeping = new HashMap<>();
+
     private final Supplier<KnownStates> states;
+    private final Supplier<Counters> counters;
     private final Supplier<Dates> dates;
     private final Supplier<Numbering> numbering;
     private final Map<History, List<Effect>> permitted = new HashMap<>();
-    private final Map<String, Boolean> errorLogs = new HashMap<>();
+    private final Map<String, Boolean> histories = new HashMap<>();
     private final Set<String> ownedTables = new TreeSet<>();
     private final Multiset<String> claimedTables = HashMultiset.create();
     private final Set<String> writtenTables = new TreeSet<>();
     private final SetMultimap<Integer, String> results = TreeMultimap.create();
 
     /**
-     * The masked result of a serial order, without its bookkeeping.
+     * The masked result of a serial order.
      *
      * @param trial null if the result is extrapolated to more copies of a request than any trial has
      */
@@ -87,11 +87,16 @@ public final class Specification {
         writtenTables.addAll(ownedTables);
         states = Suppliers.memoize(() -> new KnownStates(learned, masks));
         dates = Suppliers.memoize(() -> new Dates(learned.trials));
-        numbering = Suppliers.memoize(() -> new Numbering(learned.trials));
+        numbering = Suppliers.memoize(() -> new Numbering(learned));
+        counters = Suppliers.memoize(() -> new Counters(learned, masks));
     }
 
     KnownStates states() {
         return states.get();
+    }
+
+    Counters counters() {
+        return counters.get();
     }
 
     Dates dates() {
@@ -143,73 +148,72 @@ public final class Specification {
                 .anyMatch(twice -> !twice.all().equals(after(step, 1).all()));
     }
 
-    /** Returns whether a row is in a table that only error handlers write, and whose name says so. */
-    boolean isErrorLog(String table) {
-        return errorLogs.computeIfAbsent(
-                table, any -> !writtenTables.contains(table) && Vocabulary.HISTORY.matches(table));
+    /** Returns whether any request writes a table without faults. Only error handlers write the other tables. */
+    boolean writes(String table) {
+        return writtenTables.contains(table);
+    }
+
+    /**
+     * Returns whether a table records the requests, as an audit log or a ledger does. Requests only append to it. Either several requests do so in
+     * addition to their other work, or a repetition does so although it has no other effect.
+     */
+    boolean isHistory(String table) {
+        return histories.computeIfAbsent(table, any -> {
+            List<Integer> steps = Orders.upTo(settings.requests().size());
+            List<Integer> writers = steps.stream()
+                    .filter(step -> changeOf(step).tables().contains(table)
+                            && changeOf(step).tables().size() > 1)
+                    .toList();
+
+            return isOnlyAppended(table)
+                    && (writers.size() > 1
+                            || writers.stream()
+                                    .anyMatch(step -> after(step, 2)
+                                            .all()
+                                            .minus(after(step, 1).all())
+                                            .tables()
+                                            .equals(Set.of(table))));
+        });
+    }
+
+    boolean isOnlyAppended(String table) {
+        return Orders.upTo(settings.requests().size()).stream()
+                .map(this::changeOf)
+                .allMatch(change -> change.rows()
+                        .filter(row -> row.table().equals(table))
+                        .allMatch(row -> row.isWhole() && change.get(row).signum() > 0));
     }
 
     /** The row of a process that has handled only one operation seems to belong to that operation. */
-    boolean isCompared(Snapshot.Owned row) {
+    private boolean isCompared(Snapshot.Owned row) {
         String table = row.stored().table;
         return row.isClaim()
                 ? claimedTables.count(table) >= CLAIMING_TRIALS_MIN
-                : ownedTables.contains(table) || !(isErrorLog(table) || learned.skipped.containsKey(table));
+                : ownedTables.contains(table) || !learned.skipped.containsKey(table);
+    }
+
+    /** Returns the rows that count. The copies of an idempotent request may differ in masked values, such as a nonce. */
+    List<Snapshot.Owned> compared(List<Snapshot.Owned> rows) {
+        List<Snapshot.Owned> compared = Lists.newArrayList(Iterables.filter(rows, this::isCompared));
+        Repetitions.removeFrom(
+                compared,
+                Snapshot.Owned::stored,
+                row -> masks.apply(row.renamed()).cells());
+        return compared;
     }
 
     public Counts maskOwned(List<Snapshot.Owned> rows) {
-        return Counts.of(rows.stream().filter(this::isCompared).map(row -> masks.apply(row.renamed())));
+        return Counts.of(compared(rows).stream().map(row -> masks.apply(row.renamed())));
     }
 
-    /** Like {@link #maskOwned}, but keeps the bookkeeping and the logs of errors. */
-    public Counts maskExactly(List<Snapshot.Owned> rows) {
-        return Counts.of(rows.stream()
-                .filter(row -> isCompared(row)
-                        || (!row.isClaim()
-                                && isErrorLog(row.stored().table)
-                                && !learned.skipped.containsKey(row.stored().table)))
-                .map(row -> masks.applyExactly(row.renamed())));
-    }
-
-    public Counts exactRowsOf(Trial trial) {
-        return exactRows.computeIfAbsent(trial, any -> maskExactly(trial.rows));
-    }
-
-    /** Returns the common data in which a difference is a failure. */
+    /** Returns the common data that is compared. */
     public Counts maskCommon(Counts common) {
-        return common.filter(row -> !isSkipped(row) && !isBookkeeping(row))
+        return common.filter(row -> !isSkipped(row))
                 .map(row -> learned.summed.contains(row.place()) ? Learned.asTotal(row) : masks.apply(row));
-    }
-
-    /** Returns the part of the common data that {@link #maskCommon} omits because of its names. */
-    public Counts bookkeepingIn(Counts common) {
-        List<Map.Entry<Row, BigDecimal>> terms = new ArrayList<>();
-        Counts compared = common.filter(row -> !isSkipped(row));
-        compared.map(masks::applyExactly).entries().forEach((row, count) -> {
-            if (isBookkeeping(row)) {
-                terms.add(Map.entry(row, count));
-            } else if (row.isWhole()) {
-                row.withCells(name -> masks.isBookkeeping(new Column(row.table(), name)))
-                        .cells()
-                        .forEach((name, value) -> terms.add(
-                                Map.entry(new Row(row.table(), "rows without an owner", Map.of(name, value)), count)));
-            }
-        });
-        return Counts.sum(terms.stream());
-    }
-
-    Counts bookkeepingOf(Trial trial) {
-        return bookkeeping.computeIfAbsent(trial, any -> bookkeepingIn(trial.common));
     }
 
     private boolean isSkipped(Row common) {
         return learned.skipped.containsKey(common.place()) || learned.skipped.containsKey(common.table());
-    }
-
-    private boolean isBookkeeping(Row common) {
-        return masks.isBookkeeping(common)
-                || learned.sharedBookkeeping.contains(common.place())
-                || isErrorLog(common.table());
     }
 
     /** Returns whether any request changes a place of the common data without faults. */
@@ -227,19 +231,6 @@ public final class Specification {
                 .anyMatch(trial -> Collections.frequency(trial.order, step)
                         >= operation.copiesOf(step).size()));
         return steps;
-    }
-
-    /** Returns whether each copy of such a step changes the bookkeeping. */
-    boolean hasUnlearnedBookkeeping(Operation operation) {
-        for (int step : stepsWithUnlearnedCopies(operation)) {
-            Trial once = firstTrialOf(step, 1);
-            Trial twice = firstTrialOf(step, 2);
-            if (!exactRowsOf(once).equals(exactRowsOf(twice))
-                    || !bookkeepingOf(once).equals(bookkeepingOf(twice))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Returns the results that a request has had in any order. */

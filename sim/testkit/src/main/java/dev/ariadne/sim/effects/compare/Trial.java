@@ -21,6 +21,8 @@ public final class Trial implements Serializable {
     public final Operation operation;
     public final List<Integer> order;
     public final Pace pace;
+    public boolean precedesRestart;
+
     public List<Snapshot.Owned> rows = List.of();
 
     /** The changes of the shared rows, and the rows without an owner. */

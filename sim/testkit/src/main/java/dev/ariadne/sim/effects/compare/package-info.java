@@ -13,7 +13,7 @@
  * <p>A second run with the same requests could not replace the trials, because it cannot know whether a failed request took effect. "Exactly once"
  * is not a suitable rule either, because many correct services record each attempt. A run without faults never shows the data that error handlers write, so
  * such data is a {@code Deviation}. {@code Visibility} reports it as wrong if a response, a stub or a topic shows it, and otherwise as not compared.
- * The frozen words of {@code Vocabulary} can only soften a failure.
+ * No rule depends on the name of a table, a column or a member. {@code Counters} and {@code KnownStates} derive their roles from the trials.
  */
 @Internal
 @NullMarked

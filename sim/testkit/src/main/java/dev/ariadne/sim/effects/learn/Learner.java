@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects.learn;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
@@ -9,8 +10,10 @@ import dev.ariadne.sim.effects.compare.Learned;
 import dev.ariadne.sim.effects.compare.Masks;
 import dev.ariadne.sim.effects.compare.Specification;
 import dev.ariadne.sim.effects.compare.Trial;
+import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
+import dev.ariadne.sim.effects.rows.KeyCounters;
 import dev.ariadne.sim.effects.rows.Observer;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Orders;
@@ -18,6 +21,7 @@ import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Service;
 import dev.ariadne.sim.effects.rows.Settings;
 import dev.ariadne.sim.effects.rows.Snapshot;
+import dev.ariadne.sim.effects.rows.UndeclaredReferences;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +61,6 @@ public final class Learner {
     private final boolean isForRaces;
 
     private final Learned learned = new Learned();
-    private final Masks unlearnedMasks = new Masks();
 
     /** The places of the common data that the first operations have changed, and those that have changed between the trials. */
     private final Set<String> changedByRequests = new TreeSet<>();
@@ -95,7 +98,13 @@ public final class Learner {
 
     private Learned learn() {
         observer.prime();
-        watchFirstEffects();
+        if (learnReferences(watchFirstEffects())) {
+            // Some rows have got an owner, so their changes must be measured again.
+            changedByRequests.clear();
+            learned.skipped.clear();
+            observer.prime();
+            watchFirstEffects();
+        }
         learned.primed = learned.primed.plus(observer.share(List.of()));
         learned.sharedRows = observer.sharedRows.named;
         while (!runPasses()) {
@@ -109,7 +118,7 @@ public final class Learner {
         }
         learned.further.learn(learned.trials, observer);
         lastPriming = observer.prime(); // fails if the trials have used up a stock
-        analysis.complete(changedMeanwhile);
+        analysis.complete(changedMeanwhile, Suppliers.memoize(this::placesThatFollowKeys));
         new ResponseLearner(new Specification(settings, learned), service, observer).learn();
         if (!isForRaces
                 && learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
@@ -121,29 +130,55 @@ public final class Learner {
         return learned;
     }
 
+    /** Returns whether any column refers to a table without a foreign key. Further operations confirm that, because the first keys are small numbers. */
+    private boolean learnReferences(Snapshot first) {
+        if (!UndeclaredReferences.mayExistIn(first)) {
+            return false;
+        }
+        UndeclaredReferences references = new UndeclaredReferences(observer.rows());
+        observer.prime();
+        service.idle(learned.settlingTime());
+        // A row that has got an owner may be the parent of further rows.
+        for (Map<Column, String> found = references.findIn(observer.snapshot());
+                !learned.references.keySet().containsAll(found.keySet());
+                found = references.findIn(observer.snapshot())) {
+            learned.references.putAll(found);
+            observer.reader.addReferences(found);
+        }
+        return !learned.references.isEmpty();
+    }
+
+    /** The latest operations must be those of {@link Observer#prime}. */
+    private Set<String> placesThatFollowKeys() {
+        service.idle(learned.commonWait);
+        return observer.keyCounters()
+                .following(observer.snapshot(), KeyCounters::isKey)
+                .places();
+    }
+
     /** Records the rows between the commits of an operation. Work that a fault leaves in such a state is unfinished. */
     private void followOneOperation() {
         Operation operation = service.newOperation();
         Counts before = observer.snapshot().common();
+        Counts[] previous = {Counts.NONE};
+        Duration wait = Comparators.max(learned.delay.multipliedBy(2), learned.commonWait.minus(WAIT_MIN));
         for (int step = 0; step < settings.requests().size() && operation.tail.isEmpty(); step++) {
-            service.follow(operation, step, learned.delay.multipliedBy(2), () -> {
+            service.follow(operation, step, wait, () -> {
                 Snapshot now = observer.snapshot();
-                now.rowsOf(operation).forEach(row -> learned.passingRows.add(row.renamed()));
-                now.common()
-                        .minus(before)
-                        .filter(Row::isWhole)
-                        .positive()
-                        .rows()
-                        .forEach(learned.passingRows::add);
+                Counts rows = Counts.of(now.rowsOf(operation).stream().map(Snapshot.Owned::renamed))
+                        .plus(now.common().minus(before).filter(Row::isWhole).positive());
+                rows.rows().forEach(learned.passingRows::add);
+                learned.commits.add(rows.minus(previous[0]));
+                previous[0] = rows;
             });
         }
     }
 
-    /** Measures how late the effects appear, and finds the data that keeps changing without requests. */
-    private void watchFirstEffects() {
+    /** Measures how late the effects appear, and finds the data that keeps changing without requests. Returns the last snapshot. */
+    private Snapshot watchFirstEffects() {
         Snapshot last = observer.snapshot();
         learned.primed = last.allOwned();
-        changedByRequests.addAll(compared(last.common()).places());
+        changedByRequests.addAll(last.common().places());
         Map<String, Duration> lastChanges = new TreeMap<>();
         long firstEvent = service.events();
         Duration age = Duration.ZERO;
@@ -155,12 +190,13 @@ public final class Learner {
                         && age.compareTo(settings.recoveryLimit().multipliedBy(2)) < 0)) {
             age = age.plus(idleAfter(age));
             Snapshot now = observer.snapshot();
-            Counts ofOwners = compared(now.allOwned().minus(last.allOwned()));
+            Counts ofOwners = now.allOwned().minus(last.allOwned());
             learned.delay = ofOwners.isEmpty() ? learned.delay : age;
             learned.lateTables.addAll(ofOwners.tables());
             previous = latest;
-            Counts ofCommon = compared(now.common().minus(last.common()));
+            Counts ofCommon = now.common().minus(last.common());
             learned.lateTables.addAll(ofCommon.filter(Row::isNumber).tables());
+            learned.lateChanges.add(ofOwners.plus(ofCommon.filter(Row::isWhole)));
             latest = ofCommon.places();
             for (String place : latest) {
                 lastChanges.put(place, age);
@@ -178,6 +214,7 @@ public final class Learner {
                 learned.commonWait = Comparators.max(learned.commonWait, time.multipliedBy(2));
             }
         });
+        return last;
     }
 
     private boolean continuesIdling(Duration age, long firstEvent) {
@@ -191,10 +228,6 @@ public final class Learner {
         Duration time = Comparators.max(WAIT_MIN, age);
         service.idle(time);
         return time;
-    }
-
-    private Counts compared(Counts data) {
-        return data.map(unlearnedMasks::apply).filter(row -> !unlearnedMasks.isBookkeeping(row));
     }
 
     private Set<String> latePlaces() {
@@ -239,12 +272,13 @@ public final class Learner {
 
     /** A restart shows the values that depend on the process. Returns the places of the common data that it has changed. */
     private Set<String> restart() {
+        learned.trials.forEach(trial -> trial.precedesRestart = true);
         service.restart();
         service.idle(learned.watched); // the new process may have to wait for a lease of the old one
         Snapshot restarted = observer.snapshot();
         learned.trials.forEach(
                 trial -> learned.masks.hideChangesOfRestart(trial.rows, restarted.rowsOf(trial.operation)));
-        Set<String> changed = takeChanges().map(unlearnedMasks::apply).places();
+        Set<String> changed = takeChanges().places();
         observer.prime();
         service.idle(learned.commonWait);
         takeChanges();
@@ -271,10 +305,8 @@ public final class Learner {
     private void runPass(List<List<Integer>> orders, Trial.Pace pace, Duration pause) {
         boolean watchesCommon = learned.trials.isEmpty()
                 || learned.trials.stream()
-                        .anyMatch(trial -> !learned.skipped
-                                .keySet()
-                                .containsAll(compared(trial.common).places()));
-        watchesCommon = watchesCommon || learned.trials.stream().anyMatch(this::changesSharedBookkeeping);
+                        .anyMatch(trial -> !learned.skipped.keySet().containsAll(trial.common.places()));
+
         List<Trial> trials = new ArrayList<>();
         while (trials.size() < TRIALS_MIN) {
             orders.forEach(order -> trials.add(new Trial(service.newOperation(), order, pace)));
@@ -305,16 +337,9 @@ public final class Learner {
         }
     }
 
-    private boolean changesSharedBookkeeping(Trial trial) {
-        return trial.common
-                .map(unlearnedMasks::applyExactly)
-                .rows()
-                .anyMatch(row -> !changedMeanwhile.contains(row.place()) && !learned.skipped.containsKey(row.place()));
-    }
-
     private void idle(Duration time) {
         service.idle(time);
-        changedMeanwhile.addAll(takeChanges().map(unlearnedMasks::apply).places());
+        changedMeanwhile.addAll(takeChanges().places());
     }
 
     /** Returns the changes of the common data since the previous call. */
@@ -341,12 +366,13 @@ public final class Learner {
         service.idle(learned.watched);
         Specification specification = new Specification(settings, learned);
         Comparison comparison = new Comparison(specification, series, observer.snapshot(), common, Disturbance.NONE);
-        comparison
-                .excessOfBookkeeping
-                .filter(Row::isNumber)
-                .places()
-                .forEach(place -> learned.skipped.put(place, TrialAnalysis.IRREGULAR));
         Set<String> wrong = comparison.excess.filter(Row::isNumber).places();
+        if (!wrong.isEmpty() && !hasFailed) {
+            observer.prime();
+            Sets.intersection(wrong, placesThatFollowKeys())
+                    .forEach(place -> learned.skipped.put(place, TrialAnalysis.IRREGULAR));
+            wrong.removeAll(learned.skipped.keySet());
+        }
         if (!wrong.isEmpty()) {
             throw analysis.impossible(
                     wrong,

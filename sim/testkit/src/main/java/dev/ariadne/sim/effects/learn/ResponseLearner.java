@@ -68,12 +68,13 @@ final class ResponseLearner {
     /** A place of the common data counts only if equal trials agree on it, which they do not if each takes another seat. */
     private static boolean differ(Specification sofar, List<Trial> before, List<Trial> after) {
         if (Collections.disjoint(
-                Lists.transform(before, sofar::exactRowsOf), Lists.transform(after, sofar::exactRowsOf))) {
+                Lists.transform(before, trial -> sofar.effectOf(trial).owned()),
+                Lists.transform(after, trial -> sofar.effectOf(trial).owned()))) {
             return true;
         }
-        for (String place : commonOf(sofar, after.get(0).common).places()) {
+        for (String place : sofar.maskCommon(after.get(0).common).places()) {
             Function<Trial, Counts> change = trial ->
-                    commonOf(sofar, trial.common).filter(row -> row.place().equals(place));
+                    sofar.maskCommon(trial.common).filter(row -> row.place().equals(place));
             List<Counts> without = before.stream().map(change).distinct().toList();
             List<Counts> with = after.stream().map(change).distinct().toList();
             if (without.size() == 1 && with.size() == 1 && !without.equals(with)) {
@@ -81,10 +82,6 @@ final class ResponseLearner {
             }
         }
         return false;
-    }
-
-    private static Counts commonOf(Specification specification, Counts unmasked) {
-        return specification.maskCommon(unmasked).plus(specification.bookkeepingIn(unmasked));
     }
 
     void learn() {
@@ -158,9 +155,10 @@ final class ResponseLearner {
         Snapshot after = observer.snapshot();
         boolean hasChangedData = unchanged.stream()
                         .anyMatch(trial -> !specification
-                                .maskExactly(before.rowsOf(trial.operation))
-                                .equals(specification.maskExactly(after.rowsOf(trial.operation))))
-                || !commonOf(specification, after.common().minus(before.common()))
+                                .maskOwned(before.rowsOf(trial.operation))
+                                .equals(specification.maskOwned(after.rowsOf(trial.operation))))
+                || !specification
+                        .maskCommon(after.common().minus(before.common()))
                         .isEmpty();
         return hasChangedData ? Optional.of("it can change data") : Optional.empty();
     }

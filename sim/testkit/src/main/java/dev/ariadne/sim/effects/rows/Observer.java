@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the snapshots of one run, and establishes its shared rows. */
 public final class Observer {
@@ -24,6 +26,8 @@ public final class Observer {
     private List<StoredRow> sharedOfAll = List.of();
 
     public SharedRows sharedRows = new SharedRows(List.of(), Map.of(), List.of());
+
+    private @Nullable KeyCounters keyCounters;
 
     /** Treats the current rows as shared. */
     public Observer(Settings settings, Service service) {
@@ -117,11 +121,16 @@ public final class Observer {
     /** Makes the rows without an owner shared, and returns the rows with an owner. */
     public Counts share(List<Row> learned) {
         Snapshot now = snapshot();
+        keyCounters = new KeyCounters(now);
         withFurtherDatabases(List.of())
                 .ifPresent(all -> sharedOfAll =
                         Stream.concat(all.shared.stream(), all.unowned.stream()).toList());
         sharedRows = new SharedRows(
                 Stream.concat(now.shared.stream(), now.unowned.stream()).toList(), settings.constants(), learned);
         return snapshot().allOwned(); // these rows use the new names
+    }
+
+    public KeyCounters keyCounters() {
+        return Objects.requireNonNull(keyCounters);
     }
 }

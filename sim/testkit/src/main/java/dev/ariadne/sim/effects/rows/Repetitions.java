@@ -8,12 +8,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Finds the requests to a stub that have no further effect, because they repeat a PUT or a DELETE (RFC 9110, section 9.2.2). A repetition that arrives
  * last, after a newer request for its path, has undone that request, and therefore still counts.
  */
-final class Repetitions {
+public final class Repetitions {
     private record Resource(String stub, String path) {}
 
     private static final class History {
@@ -28,17 +29,22 @@ final class Repetitions {
 
     private Repetitions() {}
 
-    /** Keeps only the last copy of each request, and returns the others. The rows must be in the order of their arrival. */
-    static List<StoredRow> removeFrom(List<StoredRow> rows) {
-        List<StoredRow> all = List.copyOf(rows);
+    /**
+     * Keeps only the last copy of each request, and returns the others. The rows must be in the order of their arrival.
+     *
+     * @param compared returns the cells in which two copies are equal. Their paths must be equal in any case.
+     */
+    public static <T> List<T> removeFrom(
+            List<T> rows, Function<T, StoredRow> stored, Function<T, Map<String, String>> compared) {
+        List<T> all = List.copyOf(rows);
         Map<Resource, History> histories = new HashMap<>();
         Set<Integer> repeated = new HashSet<>();
         for (int i = 0; i < all.size(); i++) {
-            StoredRow row = all.get(i);
+            StoredRow row = stored.apply(all.get(i));
             if (row.origin == Table.Origin.STUB) {
                 History history = histories.computeIfAbsent(
                         new Resource(row.table, row.cells.getOrDefault("path", "")), any -> new History());
-                Map<String, String> request = requestOf(row);
+                Map<String, String> request = requestOf(compared.apply(all.get(i)));
                 Integer earlier = history.copies.put(request, i);
                 if (earlier != null && row.cells.getOrDefault("method", "").matches("PUT|DELETE")) {
                     repeated.add(earlier);
@@ -50,7 +56,7 @@ final class Repetitions {
             }
         }
         histories.values().forEach(history -> repeated.remove(history.revived));
-        List<StoredRow> removed = new ArrayList<>();
+        List<T> removed = new ArrayList<>();
         if (!repeated.isEmpty()) {
             rows.clear();
             for (int i = 0; i < all.size(); i++) {
@@ -60,7 +66,7 @@ final class Repetitions {
         return removed;
     }
 
-    private static Map<String, String> requestOf(StoredRow row) {
-        return Map.copyOf(Maps.filterKeys(row.cells, column -> !column.startsWith("response")));
+    private static Map<String, String> requestOf(Map<String, String> cells) {
+        return Map.copyOf(Maps.filterKeys(cells, column -> !column.startsWith("response")));
     }
 }

@@ -62,8 +62,7 @@ public final class ResponseForm implements Serializable {
         }
 
         boolean matches(@Nullable String actual) {
-            return actual != null
-                    && (text == null ? of(actual).traits.containsAll(traits) : text.equals(actual));
+            return actual != null && (text == null ? of(actual).traits.containsAll(traits) : text.equals(actual));
         }
 
         boolean hasId() {
@@ -97,7 +96,8 @@ public final class ResponseForm implements Serializable {
             return;
         }
         Set<String> varyingLists = new TreeSet<>();
-        Sets.symmetricDifference(required.keySet(), members.keySet()).forEach(member -> varyingLists.add(listOf(member)));
+        Sets.symmetricDifference(required.keySet(), members.keySet())
+                .forEach(member -> varyingLists.add(listOf(member)));
         required.keySet().removeIf(member -> varyingLists.contains(listOf(member)));
         members.forEach((member, value) -> required.computeIfPresent(member, (any, old) -> old.commonWith(value)));
     }

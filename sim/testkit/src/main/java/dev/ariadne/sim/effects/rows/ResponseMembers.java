@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 final class ResponseMembers {
     private static final Pattern ELEMENT = Pattern.compile("<(\\p{L}[\\w:.-]*+)([^<>]*+)>(?:<!\\[CDATA\\[)?([^<]*+)");
     private static final Pattern ATTRIBUTE = Pattern.compile("(?<![\\w:.-])([\\w:.-]++)\\s*=\\s*(\"[^\"]*\"|'[^']*')");
-    private static final Pattern DATE_OR_TIME =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?");
+    private static final Pattern DATE_OR_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?");
 
     private final Map<String, String> members = new TreeMap<>();
     private final Multiset<String> elements = HashMultiset.create();

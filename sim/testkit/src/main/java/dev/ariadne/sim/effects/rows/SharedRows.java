@@ -104,7 +104,7 @@ public final class SharedRows {
         return Stream.concat(
                 Stream.of(Map.entry(new Row(row.table, name, Map.of()), BigDecimal.ONE)),
                 cells.entrySet().stream()
-                        .map(cell -> StoredRow.isAmount(cell.getKey(), cell.getValue())
+                        .map(cell -> StoredRow.IS_NUMBER.test(cell.getValue())
                                 ? Map.entry(
                                         new Row(row.table, name, Map.of(cell.getKey(), Row.NUMBER)),
                                         new BigDecimal(cell.getValue()))

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +64,7 @@ public final class Snapshot {
         }
 
         for (String id : List.copyOf(owned.keySet())) {
-            Repetitions.removeFrom(owned.get(id));
+            Repetitions.removeFrom(owned.get(id), row -> row, row -> row.cells);
         }
         // Most shared rows never change, and an unchanged row is not linked to the rows of an operation.
         for (StoredRow row :
@@ -111,6 +112,10 @@ public final class Snapshot {
                 .toList();
     }
 
+    Stream<StoredRow> ownedRows() {
+        return owned.values().stream();
+    }
+
     public Counts allOwned() {
         return Counts.of(owned.entries().stream().map(each -> rename(each.getValue(), each.getKey())));
     }
@@ -126,16 +131,19 @@ public final class Snapshot {
      * Returns the requests without an owner that only repeat an idempotent request. They remain in {@link #common}, because different operations may
      * have sent them, but the data is also right without them.
      */
-    public Counts repetitions() {
-        return repetitionsIn(Stream.concat(shared.stream(), unowned.stream()))
-                .minus(repetitionsIn(shared.stream()))
+    public Counts repetitions(UnaryOperator<Row> mask) {
+        return repetitionsIn(Stream.concat(shared.stream(), unowned.stream()), mask)
+                .minus(repetitionsIn(shared.stream(), mask))
                 .positive();
     }
 
-    private Counts repetitionsIn(Stream<StoredRow> rows) {
+    private Counts repetitionsIn(Stream<StoredRow> rows, UnaryOperator<Row> mask) {
         List<StoredRow> requests =
                 rows.filter(row -> row.origin == Table.Origin.STUB).collect(Collectors.toCollection(ArrayList::new));
-        return Counts.of(Repetitions.removeFrom(requests).stream().map(this::rename));
+        return Counts.of(Repetitions.removeFrom(
+                        requests, row -> row, row -> mask.apply(rename(row)).cells())
+                .stream()
+                .map(this::rename));
     }
 
     public Row rename(StoredRow row) {

@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of all stores, and finds the IDs and the keys in them. It parses each version of a row once. */
 public final class StoreReader {
-    private static final Pattern REFERENCE_NAME = Pattern.compile("(?:.*/)?(\\w+?)(?:_id|_ID|Id)");
 
     private final Settings settings;
     private final Pattern id;
@@ -43,6 +41,9 @@ public final class StoreReader {
 
     /** The columns whose format is unknown, with the kinds of their tables. */
     public final Map<String, Table.Kind> unreadable = new TreeMap<>();
+
+    /** The table whose keys each of the {@link UndeclaredReferences} contains. */
+    private final Map<Column, String> undeclared = new HashMap<>();
 
     private final Formats formats = new Formats();
     private final Map<String, Parsed> parsed = new HashMap<>();
@@ -105,16 +106,13 @@ public final class StoreReader {
                 all.putAll(tables);
                 stores.add(tables);
             });
-            Map<String, Optional<String>> guesses = new HashMap<>();
-            for (Map<String, Table> tables : stores) {
-                addRows(tables, column -> guesses.computeIfAbsent(column, any -> guessTarget(column, all)), rows);
-            }
+            stores.forEach(tables -> addRows(tables, rows));
         }
         reading.further.forEach(row -> furtherTables.add(row.table));
         return reading;
     }
 
-    private void addRows(Map<String, Table> tables, Function<String, Optional<String>> guess, List<StoredRow> rows) {
+    private void addRows(Map<String, Table> tables, List<StoredRow> rows) {
         ForeignKeys foreignKeys = new ForeignKeys(tables);
         tables.forEach((name, table) -> {
             if (isIgnored(name)) {
@@ -123,22 +121,19 @@ public final class StoreReader {
             Parsed known = parsed.computeIfAbsent(name, any -> new Parsed());
             if (known.table != table || !table.foreignKeys().isEmpty()) {
                 known.table = table;
-                known.rows = rowsOf(name, known, tables, foreignKeys, guess);
+                known.rows = rowsOf(name, known, tables, foreignKeys);
             }
             rows.addAll(known.rows);
         });
     }
 
-    private List<StoredRow> rowsOf(
-            String name,
-            Parsed known,
-            Map<String, Table> tables,
-            ForeignKeys foreignKeys,
-            Function<String, Optional<String>> guess) {
+    private List<StoredRow> rowsOf(String name, Parsed known, Map<String, Table> tables, ForeignKeys foreignKeys) {
         Table table = Objects.requireNonNull(tables.get(name));
         Map<String, Optional<String>> targets = new HashMap<>();
         Function<String, Optional<String>> target = column -> targets.computeIfAbsent(
-                column, any -> declaredTarget(name, column, tables).or(() -> guess.apply(column)));
+                column,
+                any -> declaredTarget(name, column, tables)
+                        .or(() -> Optional.ofNullable(undeclared.get(new Column(name, column)))));
         Set<Map<String, String>> seen = new HashSet<>();
         Set<StoredRow> used = new HashSet<>();
         List<StoredRow> rows = new ArrayList<>();
@@ -156,7 +151,7 @@ public final class StoreReader {
                 });
                 return fresh;
             });
-            if (table.kind != Table.Kind.MESSAGES || (used.add(row) && seen.add(withoutAttempts(row)))) {
+            if (table.kind != Table.Kind.MESSAGES || (used.add(row) && seen.add(row.cells))) {
                 rows.add(row);
             }
         }
@@ -182,11 +177,6 @@ public final class StoreReader {
                         .distinct();
         return columns.map(column -> parent.row().getOrDefault(column, "null"))
                 .collect(Collectors.joining(", ", parent.table() + "=", ""));
-    }
-
-    /** The versions of an entity are different messages, but the attempts to deliver one message are not. */
-    private static Map<String, String> withoutAttempts(StoredRow message) {
-        return Maps.filterKeys(message.cells, column -> !column.contains("ttempt") && !column.contains("retry"));
     }
 
     private StoredRow parse(
@@ -233,21 +223,10 @@ public final class StoreReader {
                         .or(() -> Optional.of(name).filter(any -> table.key().equals(List.of(column))));
     }
 
-    /** Many schemas declare no foreign keys, but name a column such as {@code order_id} after its table. */
-    private static Optional<String> guessTarget(String column, Map<String, Table> tables) {
-        Matcher name = REFERENCE_NAME.matcher(column);
-        if (!name.matches()) {
-            return Optional.empty();
-        }
-        Pattern spelling = Pattern.compile("(?i)(.*[.:])?" + name.group(1).replace("_", "") + "(e?s)?");
-        List<Map.Entry<String, Table>> found = tables.entrySet().stream()
-                .filter(each -> each.getValue().key().size() == 1
-                        && spelling.matcher(each.getKey().replace("_", "")).matches())
-                .toList();
-        return found.size() == 1
-                ? declaredTarget(
-                        found.get(0).getKey(), found.get(0).getValue().key().get(0), tables)
-                : Optional.empty();
+    /** Treats further columns as foreign keys from now on. */
+    public void addReferences(Map<Column, String> targets) {
+        undeclared.putAll(targets);
+        targets.keySet().forEach(column -> parsed.remove(column.table()));
     }
 
     /** Returns a phrase for each part of the data so far that the check cannot compare completely. */

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.effects.rows;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Strings;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
@@ -17,7 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,11 +42,23 @@ public final class StoredRow implements Serializable {
 
     private static final Pattern ISO_TIME = Pattern.compile(
             "(?<![\\w-])\\d{4}-\\d\\d-\\d\\d(?:[T ]\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?(?:Z|[+-]\\d\\d(?::?\\d\\d)?)?)?(?!\\d)");
-    private static final Pattern EPOCH = Pattern.compile("\\d{10,}(\\.\\d+)?");
+    /** Matches the seconds since 1970, or a smaller unit, within a few years of the date at which all runs begin. */
+    private static final Pattern EPOCH = Pattern.compile("1[78]\\d{8}(\\d{3}){0,3}(\\.\\d+)?");
+
+    /** Matches a date or a time as Jackson 2 writes it by default. It omits the last fields if they are zero. */
+    private static final Pattern TIME_AS_ARRAY = Pattern.compile(
+            "\\[(20\\d\\d),(1[0-2]|[1-9]),([12]?\\d|3[01])(?:,(\\d\\d?),(\\d\\d?)(?:,\\d\\d?(?:,\\d{1,9})?)?)?]");
 
     public final String table;
     public final Table.Kind kind;
     final Table.Origin origin;
+
+    /** The tables to which the schema lets this row refer. */
+    public final Set<String> parentTables;
+
+    /** Whether the database generates the primary key. */
+    final boolean hasSerialKey;
+
     public final Map<String, String> cells = new LinkedHashMap<>();
 
     /** The columns whose format is unknown. Their values are compared as text, and may contain an amount that has no cell. */
@@ -77,35 +92,40 @@ public final class StoredRow implements Serializable {
         this.table = table;
         kind = source.kind;
         origin = source.origin;
+        parentTables = Set.copyOf(source.references().values());
+        hasSerialKey = source.hasSerialKey;
         stored.forEach((column, value) -> {
             boolean isKey = source.key().contains(column) || source.references().containsKey(column);
-            add(column, value, new Decoding(isIgnored, isKey ? null : formats));
+            add(column, value, new Decoding(isIgnored, isKey, isKey ? null : formats));
         });
         identity = source.key().isEmpty()
-                ? Maps.filterEntries(cells, cell -> !isAmount(cell.getKey(), cell.getValue()))
+                ? Maps.filterEntries(
+                                cells,
+                                cell -> source.references().containsKey(cell.getKey())
+                                        || !IS_NUMBER.test(cell.getValue()))
                         .toString()
                 : source.key().stream().map(stored::get).collect(Collectors.joining(", "));
     }
 
-    public static boolean isAmount(String column, String value) {
-        return IS_NUMBER.test(value) && !Ascii.toLowerCase(column).matches("(.*[_/])?id_?") && !column.endsWith("Id");
-    }
-
     private record Decoding(
-            Predicate<String> isIgnored, @Nullable Formats formats) {}
+            Predicate<String> isIgnored,
+            boolean isKey,
+            @Nullable Formats formats) {}
 
     private void add(String column, String value, Decoding decoding) {
         if (decoding.isIgnored.test(column)) {
             return;
         }
-        JsonElement json = value.startsWith("{") || value.startsWith("[")
-                ? StrictJson.parse(value).orElse(null)
-                : null;
-        if (json instanceof JsonObject object && !object.isEmpty()) {
+        JsonElement json = parseContainer(value);
+        Matcher time = TIME_AS_ARRAY.matcher(json instanceof JsonArray ? json.toString() : "");
+        if (time.matches()) {
+            add(column, asIso(time), decoding);
+            return;
+        } else if (json instanceof JsonObject object && !object.isEmpty()) {
             new TreeMap<>(object.asMap()).forEach((name, member) -> addMember(column + "/" + name, member, decoding));
         } else if (json instanceof JsonArray array && !array.isEmpty()) {
             IntStream.range(0, array.size()).forEach(i -> addMember(column + "/" + i, array.get(i), decoding));
-        } else if (EPOCH.matcher(value).matches() && Vocabulary.TIME.matchesColumn(column)) {
+        } else if (!decoding.isKey && EPOCH.matcher(value).matches()) {
             cells.put(column, TIME);
         } else if (json != null || !addDecoded(column, value, decoding)) {
             cells.put(
@@ -115,6 +135,20 @@ public final class StoredRow implements Serializable {
         if (cells.getOrDefault(column, "").contains(TIME)) {
             times.put(column, value);
         }
+    }
+
+    /** Returns null unless a text is a JSON object or array. */
+    private static @Nullable JsonElement parseContainer(String value) {
+        String text = value.stripLeading();
+        return text.startsWith("{") || text.startsWith("[")
+                ? StrictJson.parse(text).orElse(null)
+                : null;
+    }
+
+    private static String asIso(Matcher time) {
+        IntFunction<String> field = group -> Strings.padStart(time.group(group), 2, '0');
+        return time.group(1) + "-" + field.apply(2) + "-" + field.apply(3)
+                + (time.group(4) == null ? "" : "T" + field.apply(4) + ":" + field.apply(5));
     }
 
     /** Adds the members of XML, a form or a request's query, and returns whether the value has any. */

@@ -232,8 +232,7 @@ public final class CheckedLoad {
     private void report(Difference difference) {
         load.harness().world().trace().attach(difference.data());
         Alarm alarm = alarmOf(difference, difference.step(), difference.evidence());
-        Difference.Former former = difference.former();
-        if (former != null) {
+        for (Difference.Former former : difference.formers()) {
             alarm.formerly(former.title(), alarmOf(difference, former.step(), former.evidence()));
         }
         load.harness().alarms().raise(GenericCheck.WRONG_DATA, alarm);

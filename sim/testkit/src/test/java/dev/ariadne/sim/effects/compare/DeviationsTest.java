@@ -143,7 +143,7 @@ class DeviationsTest {
     @ParameterizedTest
     @CsvSource({"job, true, NOT_COMPARED", "provider, true, FAILURE", "topic, true, FAILURE", "provider, false, FAILURE"
     })
-    void bookkeeping_is_wrong_in_a_call_or_a_message(String table, boolean hasOwner, Verdict verdict) {
+    void higher_number_is_wrong_in_a_call_or_a_message(String table, boolean hasOwner, Verdict verdict) {
         assertThat(verdictOf(
                         Disturbance.FAULTS,
                         app -> app.handle(id ->
@@ -212,30 +212,33 @@ class DeviationsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "points, 0, 1, 2, FAULTS, NOT_COMPARED",
-        "points, 0, 1, 2, NONE, FAILURE",
-        "points, 0, 1, 0, FAULTS, FAILURE",
-        "points, 100, 90, 80, FAULTS, FAILURE",
-        "failed_attempts, 0, 1, 1, FAULTS, PASS",
-        "failed_attempts, 0, 1, 2, NONE, NOT_COMPARED",
-        "version, 0, 1, 0, FAULTS, NOT_COMPARED",
-        "retries, 3, 3, 2, FAULTS, NOT_COMPARED",
-        "version, 0, 2, 1, FAULTS, NOT_COMPARED",
-        "fehler, , , timeout, FAULTS, NOT_COMPARED",
-        "note, , seen, , FAULTS, FAILURE"
+        "0, 1, 1, FAULTS, PASS",
+        "0, 10, 20, FAULTS, NOT_COMPARED",
+        "0, 10, 20, NONE, FAILURE",
+        "0, 1, 2, NONE, NOT_COMPARED",
+        "0, 1, 0, FAULTS, FAILURE",
+        "0, 2, 1, FAULTS, FAILURE",
+        "100, 90, 80, FAULTS, FAILURE",
+        "3, 3, 2, FAULTS, FAILURE",
+        ", , timeout, FAULTS, NOT_COMPARED",
+        ", , timeout, NONE, NOT_COMPARED",
+        ", seen, , FAULTS, FAILURE"
     })
-    void only_an_addition_or_a_known_name_softens_a_wrong_value(
-            String column, String first, String usual, String ifHit, Disturbance disturbance, Verdict verdict) {
-        assertThat(verdictOf(disturbance, updating(column, first, usual, ifHit)))
-                .isEqualTo(verdict);
+    void only_an_addition_softens_a_wrong_value_whatever_the_name_of_its_column(
+            String first, String usual, String ifHit, Disturbance disturbance, Verdict verdict) {
+        for (String column : List.of("points", "version", "last_error", "retries")) {
+            assertThat(verdictOf(disturbance, updating(column, first, usual, ifHit)))
+                    .as(column)
+                    .isEqualTo(verdict);
+        }
     }
 
     @ParameterizedTest
     @CsvSource({
         "failures, 1, PASS",
-        "failures, 2, NOT_COMPARED",
+        "failures, 2, FAILURE",
         "failures, 0, FAILURE",
-        "next_val, 2, NOT_COMPARED",
+        "next_val, 2, FAILURE",
         "next_val, 0, FAILURE",
         "total, 2, FAILURE"
     })
@@ -251,7 +254,7 @@ class DeviationsTest {
     }
 
     @Test
-    void summary_shows_the_changes_of_bookkeeping() {
+    void summary_shows_the_changes_of_a_counter() {
         EffectsSummary summary =
                 FakeService.check(updating("failed_attempts", 0, 1, 1)).summary();
 
@@ -261,7 +264,7 @@ class DeviationsTest {
     }
 
     @Test
-    void shared_bookkeeping_that_cannot_be_learned_is_listed() {
+    void shared_number_that_cannot_be_learned_is_listed() {
         EffectsCheck.Result result = FakeService.check(app -> {
             var statistics = app.insert("statistics", "duration", 0);
             app.handle(id -> {
@@ -468,17 +471,17 @@ class DeviationsTest {
     }
 
     @Test
-    void lower_counter_fails_in_a_race_or_if_the_whole_row_is_an_earlier_state() {
+    void lost_increment_fails() {
         assertThat(verdictOf(Disturbance.NONE, racing(countingAttempts("seen"))))
                 .isEqualTo(Verdict.FAILURE);
         assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("new"))).isEqualTo(Verdict.FAILURE);
-        assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("seen"))).isEqualTo(Verdict.NOT_COMPARED);
+        assertThat(verdictOf(Disturbance.FAULTS, countingAttempts("seen"))).isEqualTo(Verdict.FAILURE);
     }
 
     @Test
-    void racing_copies_may_increment_a_version_only_once() {
+    void lost_increment_fails_even_in_a_column_named_version() {
         assertThat(verdictOf(Disturbance.NONE, racing(counting("version", "seen"))))
-                .isEqualTo(Verdict.NOT_COMPARED);
+                .isEqualTo(Verdict.FAILURE);
         assertThat(verdictOf(Disturbance.FAULTS, counting("version", "new"))).isEqualTo(Verdict.FAILURE);
     }
 

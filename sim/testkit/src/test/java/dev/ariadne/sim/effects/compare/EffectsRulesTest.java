@@ -305,10 +305,11 @@ class EffectsRulesTest {
             var seats = IntStream.range(0, 700)
                     .mapToObj(i -> app.insert("seat", "id", i))
                     .toList();
-            var sequence = app.insert("hibernate_sequence", "balance", 0);
+            var sequence = app.insert("keys", "balance", 0);
             int[] sold = {0};
             app.handle(id -> {
                 add(sequence, app.isHit ? 2 : 1);
+                app.insert("ticket", "id", sequence.get("balance"), "name", id);
                 seats.get(strikes.getAsBoolean() ? sold[0] : ++sold[0]).put("holder", id);
             });
         });
@@ -328,8 +329,8 @@ class EffectsRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"raw_events, 0", "outbox_events, 1", "charge, 1"})
-    void failed_attempt_may_leave_only_an_entry_in_a_log(String table, int found) {
+    @CsvSource({"raw_events", "outbox_events", "charge"})
+    void row_of_a_failed_attempt_is_wrong_whatever_the_name_of_its_table(String table) {
         assertThat(differences(app -> app.handlers.add(operation -> {
                     app.insert(table, "name", operation.id);
                     if (app.isHit) {
@@ -338,48 +339,19 @@ class EffectsRulesTest {
                     app.insert("run", "name", operation.id);
                     return 201;
                 })))
-                .hasSize(found);
-    }
-
-    private static void assertIsNotCompared(String place, Consumer<FakeService> program) {
-        EffectsCheck.Result result = FakeService.check(program);
-
-        assertThat(result.differences()).isEmpty();
-        assertThat(result.gaps()).singleElement().asString().contains(place);
+                .hasSize(1);
     }
 
     @Test
     void restart_that_resets_paid_orders_fails_unless_the_test_ignores_their_status() {
         Consumer<FakeService> program = app -> app.handle(id -> {
-            var order = app.insert("orders", "name", id, "status", "PAID", "last_error", "none");
+            var order = app.insert("orders", "name", id, "status", "PAID");
             app.atRestart.add(() -> order.put("status", "NEW"));
-            app.atRestart.add(() -> order.remove("last_error"));
         });
 
         assertThat(differences(program)).containsExactly("A restart changes orders.status in existing rows");
         assertThat(differences(program.andThen(app -> app.ignored.add("orders.status"))))
                 .isEmpty();
-    }
-
-    @Test
-    void event_that_is_missing_from_its_projection_is_not_compared() {
-        assertIsNotCompared(
-                "account_events",
-                app -> app.handlers.add(operation -> {
-                    app.insert("account_events", "name", operation.id, "amount", 20);
-                    if (app.isHit) {
-                        return 500;
-                    }
-                    app.insert("deposit", "name", operation.id, "amount", 20);
-                    return 201;
-                }));
-    }
-
-    @Test
-    void missing_update_time_is_not_compared() {
-        assertIsNotCompared(
-                "page.updated_at",
-                app -> app.handle(id -> app.insert("page", "name", id, "updated_at", app.isHit ? null : "2026-01-01")));
     }
 
     @Test
@@ -392,8 +364,8 @@ class EffectsRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"auto_update_on, true, false", "password_updated_at, 2026-01-01,"})
-    void column_that_only_resembles_the_update_time_is_compared(String column, String right, String wrong) {
+    @CsvSource({"updated_at, 2026-01-01,", "auto_update_on, true, false", "password_updated_at, 2026-01-01,"})
+    void column_that_is_named_like_a_time_is_compared(String column, String right, String wrong) {
         assertFinds(
                 "POST /0 left wrong values in account",
                 (app, strikes) -> app.handle(
@@ -458,14 +430,6 @@ class EffectsRulesTest {
         assertThat(result.differences()).isEmpty();
         assertThat(result.summary().notCompared())
                 .containsOnlyKeys("job.worker", "job.site", "job.note", "job.day", "job.attempts", "error_log");
-    }
-
-    @Test
-    void report_of_a_history_names_the_setting_that_ignores_it() {
-        EffectsCheck.Result result = FakeService.check(
-                app -> app.handle(id -> app.insert("job_history", "name", id, "recovered", app.isHit)));
-
-        assertThat(result.differences().get(0).data().detail()).endsWith("add .ignoring(\"job_history\").");
     }
 
     @ParameterizedTest

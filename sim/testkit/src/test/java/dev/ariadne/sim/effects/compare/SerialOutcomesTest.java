@@ -70,36 +70,6 @@ class SerialOutcomesTest {
     }
 
     @Test
-    void extra_row_of_a_log_is_excused_but_a_missing_one_is_wrong() {
-        Schema schema = new Schema(false, false);
-
-        assertThat(compare("audit", schema, rows("audit", true, 3, 4))).get().matches(found -> found.excuse() != null);
-        assertThat(compare("audit", schema, rows("audit", true))).get().matches(found -> found.excuse() == null);
-    }
-
-    @Test
-    void table_that_the_request_updates_is_not_a_log() {
-        SerialOutcomes outcomes = new SerialOutcomes(rows("action", true), new Schema(false, false));
-        outcomes.learn("A", rows("action", true, 1));
-        outcomes.learn("A", rows("action", true, 2));
-        List<Table> twice = rows("action", true, 3, 4);
-
-        assertThat(outcomes.compare(
-                        twice,
-                        List.of("A"),
-                        new SerialOutcomes.Circumstances(List.of("update action_count set n = 1"), List.of(), false)))
-                .get()
-                .matches(found -> found.excuse() != null);
-        assertThat(outcomes.compare(
-                        twice,
-                        List.of("A"),
-                        new SerialOutcomes.Circumstances(
-                                List.of("UPDATE app.\"action\" SET active = false"), List.of(), false)))
-                .get()
-                .matches(found -> found.excuse() == null);
-    }
-
-    @Test
     void violation_of_a_declared_foreign_key_is_discarded_only_on_h2() {
         assertThat(compare("badge", new Schema(true, false), rows("badge", false, 3)))
                 .isEmpty();

@@ -102,8 +102,8 @@ class ToleranceTest {
         assertThat(found)
                 .map(Difference::evidence)
                 .doesNotHaveDuplicates()
-                .doesNotContain(found.get(0).former().evidence());
-        assertThat(found).map(Difference::former).containsOnly(found.get(0).former());
+                .doesNotContain(found.get(0).formers().get(0).evidence());
+        assertThat(found).map(Difference::formers).containsOnly(found.get(0).formers());
         assertThat(differencesOfRefunds(7))
                 .map(Difference::evidence)
                 .containsExactly(found.get(0).evidence());
