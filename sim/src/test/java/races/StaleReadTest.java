@@ -26,7 +26,15 @@ class StaleReadTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stopFlag", "flagInArray", "messagePassing", "unsafePublication", "elementOfReferences"})
+    @ValueSource(
+            strings = {
+                "stopFlag",
+                "flagBehindGetter",
+                "flagInArray",
+                "messagePassing",
+                "unsafePublication",
+                "elementOfReferences"
+            })
     void report_names_the_read_and_the_missed_write(String test) throws IOException {
         String report = SAMPLES.report(test);
 
@@ -49,6 +57,8 @@ class StaleReadTest {
                 "finalFieldsOfComparedRecord",
                 "finalFieldsOfClone",
                 "publicationInSkipList",
+                "publicationInReferenceQueue",
+                "publicationThroughReflection",
                 "interruptThatAnotherThreadDetects",
                 "publicationAfterFence",
                 "valueThatAnEarlierThreadHasSeen",
@@ -68,6 +78,7 @@ class StaleReadTest {
             strings = {
                 "loopsThatSleepOrSynchronize",
                 "loopWithAnotherExit",
+                "loopWithAnotherExitInItsGetter",
                 "loopThatComputesDuringLongSleep",
                 "readAfterStateOfThread"
             })

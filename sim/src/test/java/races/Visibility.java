@@ -7,7 +7,9 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.workload.Concurrently;
 import java.lang.invoke.VarHandle;
+import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -73,6 +75,7 @@ class Visibility {
     private Object held;
     private int hash;
     private long sum;
+    private volatile long version;
 
     private static Thread started(Runnable task) {
         Thread thread = new Thread(task);
@@ -90,6 +93,22 @@ class Visibility {
         Thread.sleep(2);
         isStopped = true; // cause: stopFlag write
         worker.join();
+    }
+
+    @Test
+    void flagBehindGetter() throws Exception {
+        Thread worker = started(() -> {
+            while (isRunning()) {
+                sum++;
+            }
+        });
+        Thread.sleep(2);
+        isStopped = true; // cause: flagBehindGetter write
+        worker.join();
+    }
+
+    private static boolean isRunning() {
+        return !isStopped; // cause: flagBehindGetter read
     }
 
     @Test
@@ -315,14 +334,54 @@ class Visibility {
         Thread janitor = new Thread(() -> Uninterruptibles.sleepUninterruptibly(Duration.ofMinutes(1)));
         janitor.setDaemon(true);
         janitor.start();
+        long start = System.nanoTime();
         while (hasWork()) {
             sum++;
         }
-        assertThat(janitor.isAlive()).isTrue();
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(1));
     }
 
     private boolean hasWork() {
         return sum < 70_000;
+    }
+
+    @Test
+    void loopWithAnotherExitInItsGetter() throws Exception {
+        Thread worker = started(() -> {
+            while (!isDone()) {
+                sum++;
+            }
+        });
+        isReady = true;
+        worker.join();
+    }
+
+    private boolean isDone() {
+        return isReady || sum >= 20_000;
+    }
+
+    @Test
+    void publicationInReferenceQueue() throws Exception {
+        ReferenceQueue<Object> queue = new ReferenceQueue<>();
+        WeakReference<Object> reference = new WeakReference<>(this, queue);
+        Concurrently.run(
+                () -> {
+                    isReady = true;
+                    reference.enqueue();
+                },
+                () -> assertThat(queue.poll() == null || isReady).isTrue());
+    }
+
+    @Test
+    void publicationThroughReflection() throws Exception {
+        Field field = Visibility.class.getDeclaredField("version");
+        Concurrently.run(
+                () -> {
+                    isReady = true;
+                    field.setLong(this, 1);
+                },
+                () -> assertThat(version == 0 || isReady).isTrue(),
+                () -> assertThat(field.getLong(this) == 0 || isReady).isTrue());
     }
 
     @Test

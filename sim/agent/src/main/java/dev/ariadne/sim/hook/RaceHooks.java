@@ -1,5 +1,7 @@
 package dev.ariadne.sim.hook;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 
 /** Reports synchronization and accesses to the detector of data races. While no run of the JVM has a detector, a hook only reads one field. */
@@ -77,6 +79,14 @@ public final class RaceHooks {
         if (detectors != 0) {
             acquire(target, key);
             release(target, key);
+        }
+    }
+
+    /** Precedes a reflective read or write, which synchronizes if the field is volatile. */
+    public static void reflects(@Nullable Field field, @Nullable Object target, boolean writes) {
+        if (detectors != 0 && field != null && Modifier.isVolatile(field.getModifiers())) {
+            Object holder = Modifier.isStatic(field.getModifiers()) ? null : target;
+            report(writes ? Event.RELEASE : Event.ACQUIRE, holder, ANY, 0);
         }
     }
 

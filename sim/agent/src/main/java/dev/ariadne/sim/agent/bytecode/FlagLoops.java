@@ -1,5 +1,6 @@
 package dev.ariadne.sim.agent.bytecode;
 
+import dev.ariadne.sim.agent.bytecode.Callees.Call;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -13,13 +14,14 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Finds the {@linkplain Loops flag loops} of one method. A variable is the number of a local, or the name of a field. */
+/** Finds the {@linkplain Loops flag loops} of one method. A variable is the number of a local, the name of a field, or a type of array elements. */
 final class FlagLoops extends MethodVisitor {
     /**
-     * A write, a branch or the end of the method.
+     * A write, a call, a branch or the end of the method.
      *
      * @param target null unless the step jumps
-     * @param tested the variables that the step's condition reads
+     * @param tested the variables and the calls that the step's condition reads
+     * @param written a variable or a call
      */
     private record Step(
             int opcode,
@@ -38,8 +40,11 @@ final class FlagLoops extends MethodVisitor {
     /** Whether the next assignment may be a part of a condition. A compiler copies the value of such an assignment. */
     private boolean isInExpression;
 
-    FlagLoops() {
+    private final Callees callees;
+
+    FlagLoops(Callees callees) {
         super(Opcodes.ASM9);
+        this.callees = callees;
     }
 
     /** Selects the backward jumps of the flag loops from those of the open loops. */
@@ -59,14 +64,43 @@ final class FlagLoops extends MethodVisitor {
     private boolean isFlagLoop(int start, int end) {
         Set<Object> tested = new HashSet<>();
         Set<@Nullable Object> written = new HashSet<>();
-        int exits = steps.get(end).opcode == Opcodes.GOTO ? 0 : 1;
-        for (Step step : steps.subList(start, end + 1)) {
+        Set<Object> beforeExit = new HashSet<>();
+        int exits = 0;
+        for (int at = start; at <= end; at++) {
+            Step step = steps.get(at);
             int target = positionOf(step.target);
-            exits += leavesMethod(step.opcode) || (step.target != null && (target < start || target > end)) ? 1 : 0;
             tested.addAll(step.tested);
             written.add(step.written);
+            if (leavesMethod(step.opcode)
+                    || (step.target != null && (target < start || target > end))
+                    || (at == end && step.opcode != Opcodes.GOTO)) {
+                exits++;
+                beforeExit.addAll(tested);
+            }
         }
-        return exits <= 1 && Collections.disjoint(tested, written);
+        tested.removeIf(Call.class::isInstance);
+        return exits <= 1 && Collections.disjoint(tested, written) && !mayEndThroughCall(beforeExit, written);
+    }
+
+    /** Returns whether a call in the loop's condition may change its result by itself, or whether any call changes a variable of that condition. */
+    private boolean mayEndThroughCall(Set<Object> condition, Set<@Nullable Object> written) {
+        Set<Object> read = new HashSet<>();
+        for (Object each : condition) {
+            if (each instanceof Call call) {
+                Callees.Effects effects = callees.of(call);
+                if (!effects.isGetter()) {
+                    return true;
+                }
+                read.addAll(effects.read);
+            } else {
+                read.add(each);
+            }
+        }
+        return !read.isEmpty()
+                && written.stream()
+                        .anyMatch(each -> each instanceof Call call
+                                ? !Collections.disjoint(read, callees.of(call).written)
+                                : read.contains(each));
     }
 
     private static boolean leavesMethod(int opcode) {
@@ -106,8 +140,27 @@ final class FlagLoops extends MethodVisitor {
     @Override
     public void visitInsn(int opcode) {
         isInExpression |= opcode >= Opcodes.DUP && opcode <= Opcodes.DUP2_X2;
+        String element = Callees.elementOf(opcode);
         if (leavesMethod(opcode)) {
             steps.add(new Step(opcode, null, Set.of(), null));
+            loaded.clear();
+        } else if (opcode == Opcodes.POP || opcode == Opcodes.POP2) {
+            loaded.clear();
+        } else if (element != null && Callees.isStore(opcode)) {
+            write(opcode, element);
+        } else if (element != null) {
+            loaded.add(element);
+            isInExpression = false; // an increment copies its array and its index
+        }
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
+        Call call = new Call(type, name + descriptor);
+        steps.add(new Step(opcode, null, Set.of(), call));
+        if (!descriptor.endsWith(")V")) {
+            loaded.add(call);
+        } else if (!name.equals("<init>")) {
             loaded.clear();
         }
     }

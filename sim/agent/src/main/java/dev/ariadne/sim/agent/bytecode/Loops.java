@@ -16,8 +16,9 @@ import org.objectweb.asm.Opcodes;
  * <p>A loop is <em>bounded</em> if it begins by testing an index that it changes, or by asking an iterator for more elements. Every other loop is
  * <em>open</em>, and may be waiting for another thread.
  *
- * <p>An open loop is a <em>flag loop</em> if it has at most one exit, and none of its branches reads a local or a field that the loop's own code writes.
- * Only another thread or a called method can end it.
+ * <p>An open loop is a <em>flag loop</em> if it has at most one exit, and none of its branches reads a variable that the loop's own code writes. Its
+ * condition calls only getters, and no method that the loop calls is known to write a variable of that condition. The loop therefore waits for
+ * another thread.
  *
  * @param locals the number of the method's own locals
  * @param open has one bit for each backward jump, in the order of the code; the bit is set if the jump belongs to an open loop
@@ -25,12 +26,12 @@ import org.objectweb.asm.Opcodes;
  */
 public record Loops(int locals, BitSet open, BitSet onFlags) {
     /** The tests of other modules cannot name ASM's types, because this module's jar relocates them. */
-    static Map<String, Loops> ofFile(byte[] classFile) {
-        return of(new ClassReader(classFile));
+    static Map<String, Loops> ofFile(byte[] classFile, Callees callees) {
+        return of(new ClassReader(classFile), callees);
     }
 
     /** Returns the loops of each method that has any, by the method's name and descriptor. */
-    public static Map<String, Loops> of(ClassReader reader) {
+    public static Map<String, Loops> of(ClassReader reader, Callees callees) {
         Map<String, Loops> found = new HashMap<>();
         reader.accept(
                 new ClassVisitor(Opcodes.ASM9) {
@@ -41,7 +42,7 @@ public record Loops(int locals, BitSet open, BitSet onFlags) {
                             String descriptor,
                             @Nullable String signature,
                             String @Nullable [] thrown) {
-                        return new Finder(method + descriptor, found, new FlagLoops());
+                        return new Finder(method + descriptor, found, new FlagLoops(callees));
                     }
                 },
                 ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);

@@ -1,7 +1,10 @@
 package dev.ariadne.sim.agent.rewrite;
 
+import dev.ariadne.sim.agent.bytecode.Callees;
+import dev.ariadne.sim.agent.bytecode.MethodCode;
 import dev.ariadne.sim.agent.bytecode.UnreadableAttributes;
 import dev.ariadne.sim.cache.Fingerprint;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -109,6 +112,24 @@ public final class Hierarchy {
 
     boolean declares(String type, String method) {
         return info(type).methods.contains(method);
+    }
+
+    /** Returns a reader of the program's methods. It keeps the code that it has parsed. */
+    Callees callees() {
+        Map<String, Map<String, MethodCode>> parsed = new HashMap<>();
+        return new Callees(call -> {
+            for (String at = call.owner(); at != null && isOfProgram(at); at = info(at).parent) {
+                if (declares(at, call.method())) {
+                    return parsed.computeIfAbsent(at, this::codeOf).get(call.method());
+                }
+            }
+            return null;
+        });
+    }
+
+    private Map<String, MethodCode> codeOf(String type) {
+        byte[] file = file(type);
+        return file == null ? Map.of() : UnreadableAttributes.tolerate(file, MethodCode::of);
     }
 
     /** Returns whether resolving a method reaches a program class that this hierarchy does not know. */

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.HookClasses;
+import dev.ariadne.sim.agent.bytecode.Callees;
 import dev.ariadne.sim.agent.bytecode.Loops;
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.agent.rules.Rules.Hook;
@@ -117,7 +118,8 @@ public final class ProgramClass extends ClassVisitor {
         while (true) {
             hierarchy.journal().restart();
             ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-            ClassVisitor rewriter = new ProgramClass(writer, context, Loops.of(reader));
+            ClassVisitor rewriter = new ProgramClass(
+                    writer, context, Loops.of(reader, isUserCode ? hierarchy.callees() : Callees.UNKNOWN));
             rewriter = isUserCode ? new MethodReferences(rewriter, context) : rewriter;
             reader.accept(AntithesisSdk.redirect(reader.getClassName(), rewriter), ClassReader.EXPAND_FRAMES);
             try {

@@ -135,6 +135,8 @@ class SynchronizationReports extends MethodVisitor {
         } else if (opcode == Opcodes.INVOKEVIRTUAL
                 && (isHandle || (isUnsafe && descriptor.startsWith("(Ljava/lang/Object;J")))) {
             reportAtomic(name, Type.getArgumentTypes(descriptor));
+        } else if (isOfProgram && type.equals("java/lang/reflect/Field") && isAccess(name, descriptor)) {
+            reportReflection(Type.getArgumentTypes(descriptor));
         } else if (isOfProgram && type.equals("java/nio/channels/FileLock")) {
             reportOn("FILES", "release");
         }
@@ -145,6 +147,20 @@ class SynchronizationReports extends MethodVisitor {
             mv.visitInsn(Opcodes.DUP);
             report("exchange", RaceHooks.INITIALIZED);
         }
+    }
+
+    private static boolean isAccess(String name, String descriptor) {
+        return (name.startsWith("get") || name.startsWith("set")) && descriptor.startsWith("(Ljava/lang/Object;");
+    }
+
+    private void reportReflection(Type[] arguments) {
+        Type[] value = Arrays.copyOfRange(arguments, 1, arguments.length);
+        operands.save(value);
+        mv.visitInsn(Opcodes.DUP2);
+        mv.visitInsn(value.length == 0 ? Opcodes.ICONST_0 : Opcodes.ICONST_1);
+        mv.visitMethodInsn(
+                Opcodes.INVOKESTATIC, HOOKS, "reflects", "(Ljava/lang/reflect/Field;Ljava/lang/Object;Z)V", false);
+        operands.restore(value);
     }
 
     private static boolean mayObserveFile(String type, String name) {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.hook.memory;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.Reflect;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import dev.ariadne.sim.hook.thread.ThreadHooks;
@@ -134,6 +135,7 @@ public class GarbageHooks {
         Guest guest = Guest.required();
         Pins.setReferent(reference, null);
         Pins.unpin(reference);
+        RaceHooks.release(reference, RaceHooks.ANY);
         boolean wasAdded;
         guest.inside = true;
         try {
@@ -154,7 +156,7 @@ public class GarbageHooks {
         if (ReferenceQueues.isEmpty(queue)) {
             heap.polled(guest);
         }
-        return heap.queues.poll(queue);
+        return received(heap.queues.poll(queue));
     }
 
     public static @Nullable Reference<?> remove(ReferenceQueue<?> queue) throws InterruptedException {
@@ -163,7 +165,15 @@ public class GarbageHooks {
 
     public static @Nullable Reference<?> remove(ReferenceQueue<?> queue, long millis) throws InterruptedException {
         Guest guest = Guest.required();
-        return Heap.of(guest).queues.remove(guest, queue, ThreadHooks.nanos(millis, 0));
+        return received(Heap.of(guest).queues.remove(guest, queue, ThreadHooks.nanos(millis, 0)));
+    }
+
+    /** Orders the current thread after the thread that has enqueued a reference. */
+    private static @Nullable Reference<?> received(@Nullable Reference<?> reference) {
+        if (reference != null) {
+            RaceHooks.acquire(reference, RaceHooks.ANY);
+        }
+        return reference;
     }
 
     // Cleaners and finalizers.

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class FlagLoopsTest {
@@ -39,6 +40,66 @@ class FlagLoopsTest {
             }
         }
 
+        boolean isRunning() {
+            return !stop;
+        }
+
+        boolean isDone() {
+            return stop || count > 20_000;
+        }
+
+        boolean hasWork() {
+            return count < 70_000;
+        }
+
+        void work() {
+            count++;
+        }
+
+        void step() {
+            stop = ++count > 70_000;
+        }
+
+        void waitsThroughGetter() {
+            while (next.isRunning()) {
+                work();
+            }
+        }
+
+        void waitsAfterCall() {
+            do {
+                work();
+            } while (!stop);
+        }
+
+        void hasTwoConditionsInGetter() {
+            while (!isDone()) {}
+        }
+
+        void changesFieldOfGetter() {
+            while (hasWork()) {
+                work();
+            }
+        }
+
+        void changesItsFieldInCall() {
+            while (!stop) {
+                step();
+            }
+        }
+
+        void changesItsElement(int[] left) {
+            while (left[0] > 0) {
+                left[0]--;
+            }
+        }
+
+        void drainsQueue(Queue<?> queue) {
+            while (!queue.isEmpty()) {
+                queue.remove();
+            }
+        }
+
         void hasTwoExits() {
             while (!stop && next.stop) {}
         }
@@ -69,11 +130,17 @@ class FlagLoopsTest {
     @Test
     void flag_loop_can_be_ended_only_by_other_code() throws IOException {
         byte[] file = Resources.toByteArray(Resources.getResource(Samples.class, "FlagLoopsTest$Samples.class"));
-        Map<String, Loops> loops = Loops.ofFile(file);
+        Map<String, Loops> loops =
+                Loops.ofFile(file, new Callees(call -> MethodCode.of(file).get(call.method())));
 
-        assertThat(loops).hasSize(9);
+        assertThat(loops).hasSize(16);
         assertThat(Maps.filterValues(loops, each -> !each.onFlags().isEmpty()))
                 .containsOnlyKeys(
-                        "waitsWithEmptyBody()V", "waitsAndCounts()V", "waitsAtItsEnd()V", "waitsUntilBreak()V");
+                        "waitsWithEmptyBody()V",
+                        "waitsAndCounts()V",
+                        "waitsAtItsEnd()V",
+                        "waitsUntilBreak()V",
+                        "waitsThroughGetter()V",
+                        "waitsAfterCall()V");
     }
 }

@@ -1,0 +1,91 @@
+package dev.ariadne.sim.agent.bytecode;
+
+import dev.ariadne.sim.agent.bytecode.MethodCode.Instruction;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+
+/** Finds what the methods that a loop calls read and write. It does not see overriding methods. A variable is named as in {@link FlagLoops}. */
+public final class Callees {
+    /** Reads no other class. */
+    public static final Callees UNKNOWN = new Callees(call -> null);
+
+    /** The search from one call ends after this many methods. A higher value parses more classes for each endless loop of a server. */
+    private static final int METHODS_MAX = 30;
+
+    /** The methods of these classes depend only on their arguments. */
+    private static final Set<String> VALUE_TYPES =
+            Set.of("java/lang/Boolean", "java/lang/Integer", "java/lang/Long", "java/lang/String", "java/util/Objects");
+
+    /** @param method the name and descriptor */
+    public record Call(String owner, String method) {}
+
+    private final Function<Call, @Nullable MethodCode> methods;
+
+    /** @param methods returns the code of a method of the program, or null */
+    public Callees(Function<Call, @Nullable MethodCode> methods) {
+        this.methods = methods;
+    }
+
+    /** Returns the variable that an instruction reads or writes if it accesses an array, and otherwise null. */
+    static @Nullable String elementOf(int opcode) {
+        if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
+            return "[" + (opcode - Opcodes.IALOAD);
+        }
+        // JaCoCo's probes store into an array of Booleans in every loop.
+        boolean stores = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && opcode != Opcodes.BASTORE;
+        return stores ? "[" + (opcode - Opcodes.IASTORE) : null;
+    }
+
+    static boolean isStore(int opcode) {
+        return opcode == Opcodes.PUTFIELD
+                || opcode == Opcodes.PUTSTATIC
+                || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE);
+    }
+
+    private static @Nullable String variableOf(Instruction each) {
+        return each.field == null ? elementOf(each.opcode) : each.field.name();
+    }
+
+    /** The variables of a method and of those that it calls. A getter writes nothing, makes at most one decision, and calls only known code. */
+    static final class Effects {
+        final Set<String> read = new HashSet<>();
+        final Set<String> written = new HashSet<>();
+        private int decisions;
+        private boolean isOpaque;
+
+        boolean isGetter() {
+            return !isOpaque && decisions <= 1 && written.isEmpty();
+        }
+    }
+
+    Effects of(Call first) {
+        Effects effects = new Effects();
+        Set<Call> seen = new HashSet<>(List.of(first));
+        ArrayDeque<Call> left = new ArrayDeque<>(seen);
+        for (int count = 0; !left.isEmpty(); count++) {
+            Call call = left.remove();
+            MethodCode code = count < METHODS_MAX ? methods.apply(call) : null;
+            if (code == null || code.instructions.isEmpty()) {
+                effects.isOpaque |= !VALUE_TYPES.contains(call.owner);
+                continue;
+            }
+            for (Instruction each : code.instructions) {
+                String variable = variableOf(each);
+                Call next = new Call(each.owner, each.name + each.descriptor);
+                if (variable != null) {
+                    (isStore(each.opcode) ? effects.written : effects.read).add(variable);
+                } else if (!each.owner.isEmpty() && seen.add(next)) {
+                    left.add(next);
+                }
+                effects.decisions += each.target != null && each.opcode != Opcodes.GOTO ? 1 : 0;
+                effects.isOpaque |= each.opcode == Opcodes.TABLESWITCH || each.opcode == Opcodes.LOOKUPSWITCH;
+            }
+        }
+        return effects;
+    }
+}
