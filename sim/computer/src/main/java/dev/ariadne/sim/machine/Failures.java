@@ -120,6 +120,11 @@ public final class Failures {
 
     DeadlockError deadlockError(WaitCycle cycle) {
         recordDeadlock(cycle.threads());
+        return describe(cycle);
+    }
+
+    /** Unlike {@link #deadlockError}, this method leaves no record in the run. */
+    DeadlockError describe(WaitCycle cycle) {
         return new DeadlockError(machine + ": " + cycle.describe(), cycle.threads());
     }
 

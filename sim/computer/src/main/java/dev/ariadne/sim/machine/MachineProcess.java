@@ -422,12 +422,18 @@ final class MachineProcess extends JdkState implements Booted {
 
     @Override
     public void deadlock(WaitCycle cycle) {
-        failures.deadlock(cycle);
+        if (machine.machines().reportsCycles) {
+            failures.deadlock(cycle);
+        }
     }
 
     /** Returns a cycle of waits that an interrupt could still end, in which every thread has waited for at least the given time. */
     Optional<WaitCycle> cycle(Duration age) {
-        return isOver ? Optional.empty() : WaitCycle.in(threads, age);
+        return isOver || !machine.machines().reportsCycles ? Optional.empty() : WaitCycle.in(threads, age);
+    }
+
+    Optional<DeadlockError> cycleOfLocks() {
+        return cycle(Duration.ZERO).filter(WaitCycle::hasOnlyHeldLocks).map(failures::describe);
     }
 
     /** Keeps the process from halting if it has a cycle of waits, and returns whether it has one. */

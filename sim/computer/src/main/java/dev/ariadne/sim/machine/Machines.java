@@ -13,6 +13,7 @@ import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.socket.HostNames;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
+import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
@@ -45,6 +46,8 @@ public final class Machines {
     final ScriptedFaults scriptedFaults;
 
     final RecordedOperations recorded = new RecordedOperations();
+
+    boolean reportsCycles = true;
 
     private @Nullable MachineListener listener;
     private boolean interleavesFields;
@@ -139,6 +142,18 @@ public final class Machines {
     /** Keeps the processes from halting in which threads wait for each other in a cycle, and returns whether there are any. */
     public boolean keepProcessesWithCycles() {
         return !lastProcesses().filter(MachineProcess::keepIfInCycle).toList().isEmpty();
+    }
+
+    /** Lets threads that wait for each other in a cycle do so without a failure. */
+    public void ignoreCycles() {
+        reportsCycles = false;
+    }
+
+    /** Returns a current cycle of locks, even if an interrupt could still end it. This method does not affect the run. */
+    public Optional<DeadlockError> cycleOfLocks() {
+        return SimThread.simulate(() -> lastProcesses()
+                .flatMap(process -> process.cycleOfLocks().stream())
+                .findFirst());
     }
 
     /** Throws a {@link DeadlockError} if threads have waited for each other in a cycle for at least the given time. */

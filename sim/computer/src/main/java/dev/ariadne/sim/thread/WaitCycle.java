@@ -68,6 +68,11 @@ public final class WaitCycle {
         return Optional.empty();
     }
 
+    /** Returns whether each thread waits for a monitor or a lock that the next one holds. */
+    public boolean hasOnlyHeldLocks() {
+        return waits.stream().allMatch(Dependency::isHeld);
+    }
+
     public List<SimThread> threads() {
         return waits.stream().map(Dependency::waiter).toList();
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class Alarms {
     private final LongSupplier clock;
     private final BooleanSupplier hasStalled;
     private @Nullable Predicate<Observation> stopCondition;
+    private Supplier<Optional<? extends Throwable>> openCycle = Optional::empty;
     private Log log = new Log();
 
     private static final class Log {
@@ -47,6 +49,11 @@ public final class Alarms {
     public Alarms(LongSupplier clock, BooleanSupplier hasStalled) {
         this.clock = clock;
         this.hasStalled = hasStalled;
+    }
+
+    /** Sets the source of {@link Observation#openCycle}. */
+    public void findCyclesWith(Supplier<Optional<? extends Throwable>> source) {
+        openCycle = source;
     }
 
     public void raise(GenericCheck check, Alarm alarm) {
@@ -78,7 +85,8 @@ public final class Alarms {
             settings.ignored.merge(ignoredText.get(), 1L, Long::sum);
         } else if (isFatal ? end() == null : log.seen.add(keyOf(name, where))) {
             Violation violation = new Violation(name, clock.getAsLong(), detail);
-            Observation seen = new Observation(violation, where, check, isFatal, hasStalled.getAsBoolean());
+            Throwable cycle = stopCondition == null ? null : openCycle.get().orElse(null);
+            Observation seen = new Observation(violation, where, check, isFatal, hasStalled.getAsBoolean(), cycle);
             log.observations.add(seen);
             log.fatal = isFatal ? seen : log.fatal;
             if (stopCondition == null) {

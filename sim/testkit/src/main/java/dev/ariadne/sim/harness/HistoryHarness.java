@@ -58,7 +58,7 @@ public final class HistoryHarness {
     /** Reports an event-driven client that was down before its last operation. Only the test may stop a client. */
     public void clientIsDown(String client, SimProcess process) {
         if (simulator.participants.programExits.hasHalted(process)) {
-            throw simulator.stop("Client did not finish", client + " has halted before the end of its operations.");
+            throw simulator.stop(Waits.UNFINISHED_CLIENT, client + " has halted before the end of its operations.");
         }
         notChecked("The history lacks some final operations, because " + client + " was down after the faults.");
     }

@@ -408,7 +408,7 @@ final class Participants {
                     .map(sentence -> "\n" + sentence)
                     .orElse(TIMEOUT_REMEDY);
             throw sim.simulator.stop(
-                    "Server not ready",
+                    Waits.SERVER_NOT_READY,
                     reasons + explanation + Services.lastLogLines(late.get(0)) + Services.denials(late));
         }
     }
@@ -439,7 +439,7 @@ final class Participants {
         AssertionError ofClient = new AssertionError(detail);
         late.get(0).stack().ifPresent(ofClient::addSuppressed);
         sim.simulator.checks.violated(
-                "Client did not finish",
+                Waits.UNFINISHED_CLIENT,
                 detail,
                 tasks.isPresent() ? new Alarm(detail, tasks.get().decisiveStack(), null) : ofClient);
         throw new Stopped(detail);
@@ -466,12 +466,12 @@ final class Participants {
         }
         for (Machine machine : workloads.clients()) {
             if (machine.id() == id) {
-                sim.simulator.violated("Client did not finish", machine.name() + " exited during its workload.");
+                sim.simulator.violated(Waits.UNFINISHED_CLIENT, machine.name() + " exited during its workload.");
             }
         }
         for (Client client : unfinished()) {
             if (client.machine().id() == id) {
-                sim.simulator.violated("Client did not finish", client.name() + " exited before its code returned.");
+                sim.simulator.violated(Waits.UNFINISHED_CLIENT, client.name() + " exited before its code returned.");
             }
         }
     }

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class TestMachine {
+    /** The name of the check that a test ends within its time. */
+    public static final String ENDS = "the test ends";
+
     private static final String KEY = "test machine";
     private static final long POLL_NANOS = 10_000_000;
 

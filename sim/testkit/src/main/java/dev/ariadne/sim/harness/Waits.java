@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Waits in simulated time, and explains a wait that times out. */
 final class Waits {
+    static final String SERVER_NOT_READY = "Server not ready";
+    static final String UNFINISHED_CLIENT = "Client did not finish";
+
     /** The interval between two checks of a polled condition. */
     private static final Duration POLL = Duration.ofMillis(10);
 

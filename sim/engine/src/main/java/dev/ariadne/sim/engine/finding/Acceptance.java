@@ -61,6 +61,8 @@ public final class Acceptance {
         entries.sort(Comparator.comparing((AcceptedFinding entry) -> entry.id().isWildcard())
                 .thenComparing(AcceptedFinding::isImprecise));
         runner.stopAt(isEmpty() ? null : this::stopsRun);
+        runner.findSymptomsIf(run ->
+                !entries.isEmpty() && !Occurrence.failuresOf(run).stream().allMatch(this::hasEntryFor));
     }
 
     /** A run ends at its first finding that is not accepted. */
@@ -91,9 +93,18 @@ public final class Acceptance {
 
     /** Returns the entries that name an occurrence, the most precise first. */
     Stream<AcceptedFinding> entriesFor(Occurrence occurrence) {
-        if (replayed != null && occurrence.isNamedBy(replayed) && !replayed.isWildcard()) {
-            return Stream.empty(); // the plan and an entry may name one finding with the IDs of different versions
-        }
+        return acceptableForms(occurrence).flatMap(this::entriesOfForm);
+    }
+
+    /** The plan and an entry may name one finding with the IDs of different versions. */
+    private Stream<Occurrence> acceptableForms(Occurrence occurrence) {
+        boolean isReplayed = replayed != null
+                && !replayed.isWildcard()
+                && occurrence.forms().anyMatch(form -> form.isNamedBy(replayed));
+        return isReplayed ? Stream.empty() : occurrence.forms();
+    }
+
+    private Stream<AcceptedFinding> entriesOfForm(Occurrence occurrence) {
         return entries.stream()
                 .filter(entry -> entry.isImprecise()
                         ? occurrence.isNamedBy(entry.id())
@@ -149,7 +160,11 @@ public final class Acceptance {
     }
 
     public boolean accepts(Occurrence occurrence) {
-        return decide(entriesFor(occurrence), occurrence.followsFault(), acceptsAll) && isPossible(occurrence);
+        return isPossible(occurrence)
+                && (acceptsAll
+                        || acceptableForms(occurrence)
+                                .anyMatch(form ->
+                                        decide(entriesOfForm(form), form.followsFault(), /* acceptsAll= */ false)));
     }
 
     /** Returns whether a run has reached the end of the test, or a finding that may end every run. */

@@ -13,6 +13,7 @@ import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
+import dev.ariadne.sim.harness.PastDeadlock;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -29,8 +30,11 @@ import java.util.stream.Stream;
  *
  * @param endsRun whether the run has not continued past this occurrence
  * @param followsFault whether a stall or a planned fault precedes this occurrence
+ * @param otherForms the occurrences that version 0.7.0 would have reported instead: the symptoms of a deadlock that it did not recognize, or a cycle
+ *     of locks that it reported before an interrupt could end it. An entry for one of them accepts this occurrence too.
  */
-public record Occurrence(FindingId id, SeedFailure failure, boolean endsRun, boolean followsFault) {
+public record Occurrence(
+        FindingId id, SeedFailure failure, boolean endsRun, boolean followsFault, List<Occurrence> otherForms) {
     private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.){2,}(?=[A-Z])");
 
     /** Returns the occurrences of a run, beginning with its failure. */
@@ -49,12 +53,12 @@ public record Occurrence(FindingId id, SeedFailure failure, boolean endsRun, boo
         SeedFailure failure = run.failure();
         Observation end =
                 run instanceof Ended ended ? Simulator.of(ended.sim()).alarms().end() : null;
-        return failure == null
-                ? List.of()
-                : of(
-                        failure,
-                        /* endsRun= */ true,
-                        end != null && followsFault(run.asEnded().sim(), end));
+        if (failure == null) {
+            return List.of();
+        }
+        return end == null
+                ? of(failure, /* endsRun= */ true, /* followsFault= */ false, List.of())
+                : of(run.asEnded().sim(), end, failure, /* endsRun= */ true);
     }
 
     /** Returns no occurrence for the consequence of an earlier observation. The run may be in progress. */
@@ -63,7 +67,29 @@ public record Occurrence(FindingId id, SeedFailure failure, boolean endsRun, boo
                 .takeWhile(earlier -> !earlier.equals(seen))
                 .anyMatch(earlier -> Consequences.explains(earlier, seen));
         SeedFailure failure = new SeedFailure(run.seed(), "", seen.violation(), seen.where());
-        return isConsequence ? List.of() : of(failure, seen.isFatal(), followsFault(run, seen));
+        return isConsequence ? List.of() : of(run, seen, failure, seen.isFatal());
+    }
+
+    private static List<Occurrence> of(Sim run, Observation seen, SeedFailure failure, boolean endsRun) {
+        boolean followsFault = followsFault(run, seen);
+        List<Occurrence> otherForms = new ArrayList<>();
+        Throwable cycle = seen.openCycle();
+        if (cycle != null) {
+            Violation deadlock =
+                    new Violation(FailureType.DEADLOCK.label, seen.violation().at(), "");
+            otherForms.addAll(of(new SeedFailure(run.seed(), "", deadlock, cycle), endsRun, followsFault, List.of()));
+        }
+        if (FailureKind.isDeadlock(failure)) {
+            Simulator.of(run).pastDeadlock.repetition().ifPresent(past -> otherForms.addAll(symptomsIn(past, seen)));
+        }
+        return of(failure, endsRun, followsFault, otherForms);
+    }
+
+    private static List<Occurrence> symptomsIn(Sim repetition, Observation deadlock) {
+        return Simulator.of(repetition).alarms().observations().stream()
+                .filter(each -> each.violation().at() >= deadlock.violation().at() && PastDeadlock.isSymptom(each))
+                .flatMap(each -> of(repetition, each).stream())
+                .toList();
     }
 
     private static boolean followsFault(Sim run, Observation seen) {
@@ -74,7 +100,8 @@ public record Occurrence(FindingId id, SeedFailure failure, boolean endsRun, boo
     }
 
     /** Each of several grouped assertions is an occurrence, so that an accepted one does not cover the others. */
-    static List<Occurrence> of(SeedFailure failure, boolean endsRun, boolean followsFault) {
+    static List<Occurrence> of(
+            SeedFailure failure, boolean endsRun, boolean followsFault, List<Occurrence> otherForms) {
         Stream<SeedFailure> others = FailureKind.groupedFailures(failure.where()).stream()
                 .skip(1)
                 .map(Throwable.class::cast)
@@ -87,13 +114,18 @@ public record Occurrence(FindingId id, SeedFailure failure, boolean endsRun, boo
                                 String.valueOf(each.getMessage())),
                         each));
         return Stream.concat(Stream.of(failure), others)
-                .map(each -> new Occurrence(FindingId.of(each), each, endsRun, followsFault))
+                .map(each -> new Occurrence(FindingId.of(each), each, endsRun, followsFault, otherForms))
                 .toList();
     }
 
     /** Returns whether an ID names this occurrence. The ID may be a wildcard, or come from version 0.6.0. */
     public boolean isNamedBy(FindingId other) {
         return FindingId.ofWording(failure).equals(other) || isNamedExactlyBy(other);
+    }
+
+    /** Returns this occurrence, followed by its other forms. */
+    Stream<Occurrence> forms() {
+        return Stream.concat(Stream.of(this), otherForms.stream());
     }
 
     /** Returns whether an ID of version 0.7.0 or later names this occurrence. The ID may be a wildcard. */

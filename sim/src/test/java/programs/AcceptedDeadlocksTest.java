@@ -1,0 +1,91 @@
+package programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ObjectArrays;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import searching.Launches;
+
+/** Uses the entries that version 0.7.0 has written for {@link Hangs}. That version reported most of these deadlocks only by their symptoms. */
+@Tag("live")
+class AcceptedDeadlocksTest {
+    private static final Launches SAMPLES = new Launches(Hangs.class);
+
+    @TempDir
+    Path top;
+
+    private Path file;
+
+    @BeforeEach
+    void copyAcceptedFindings() throws IOException {
+        String entries = Files.readString(Path.of("src/test/resources/searching/released/deadlocks.txt"));
+        String module = top.relativize(Path.of("").toAbsolutePath()) + ":";
+        file = Files.writeString(top.resolve(AcceptedFile.NAME), entries.replace(" in=", " in=" + module));
+    }
+
+    private List<String> job(String test, String... options) {
+        return SAMPLES.failures(
+                test,
+                ObjectArrays.concat(new String[] {"shrink=0", "dataRaces=false", "top=" + top}, options, String.class));
+    }
+
+    private List<String> entriesOf(String test) throws IOException {
+        return Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith("finding Hangs." + test + " "))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "upgrade",
+                "condition",
+                "join",
+                "future",
+                "initializers",
+                "interruptible",
+                "blockedServer",
+                "timeout",
+                "await"
+            })
+    void old_entry_still_accepts_its_bug(String test) throws IOException {
+        assertThat(job(test)).isEmpty();
+        assertThat(SAMPLES.summary(test)).contains("accepted ").doesNotContain("stale ");
+    }
+
+    @Test
+    void entry_of_a_symptom_is_replaced_and_keeps_its_comment() throws IOException {
+        String old = entriesOf("upgrade").get(0);
+
+        assertThat(job("upgrade", "accept=true")).isEmpty();
+
+        assertThat(entriesOf("upgrade"))
+                .singleElement()
+                .isNotEqualTo(old)
+                .asString()
+                .endsWith(old.substring(old.indexOf('#')));
+        assertThat(job("upgrade")).isEmpty();
+    }
+
+    @Test
+    void accepted_assertion_does_not_hide_a_deadlock() {
+        assertThat(job("unrelatedAssertion")).singleElement().asString().contains("Deadlock at ");
+    }
+
+    @Test
+    void entry_of_another_symptom_does_not_hide_a_deadlock() throws IOException {
+        Files.writeString(file, entriesOf("timeout").get(0).replace("Hangs.timeout", "Hangs.upgrade"));
+
+        assertThat(job("upgrade")).singleElement().asString().contains("Deadlock at ");
+    }
+}

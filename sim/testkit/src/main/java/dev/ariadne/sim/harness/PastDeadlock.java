@@ -1,0 +1,69 @@
+package dev.ariadne.sim.harness;
+
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.machine.DeadlockError;
+import dev.ariadne.sim.machine.Failures;
+import dev.ariadne.sim.machine.Machines;
+import dev.ariadne.sim.world.Frames;
+import java.net.SocketTimeoutException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
+
+/** Links a run that has ended at a deadlock with a repetition that ignores all cycles of waits, and therefore shows the symptoms of that deadlock. */
+@Internal
+public final class PastDeadlock {
+    private static final Set<String> OF_WAITS = Set.of(
+            Waits.SERVER_NOT_READY,
+            Waits.UNFINISHED_CLIENT,
+            TestMachine.ENDS,
+            FailureType.BUDGET.label,
+            GenericCheck.RECOVERY.title,
+            GenericCheck.CAPACITY.title,
+            GenericCheck.TIME_LIMIT.title,
+            GenericCheck.UNFINISHED_OPERATION.title);
+
+    private boolean ignoresCycles;
+    private @Nullable Sim repetition;
+
+    /** Makes this run such a repetition. Must be called before the test adds a machine. */
+    public void ignoreCycles() {
+        ignoresCycles = true;
+    }
+
+    void applyTo(Machines machines) {
+        if (ignoresCycles) {
+            machines.ignoreCycles();
+        }
+    }
+
+    public void setRepetition(Sim ended) {
+        repetition = ended;
+    }
+
+    /** Returns whether a failure says that a wait has not ended. Any other failure, such as a wrong value, may be unrelated to a deadlock. */
+    public static boolean isSymptom(Observation seen) {
+        return OF_WAITS.contains(seen.violation().check())
+                || Failures.chain(seen.where()).stream().anyMatch(PastDeadlock::isOfWait);
+    }
+
+    private static boolean isOfWait(Throwable thrown) {
+        return thrown instanceof DeadlockError
+                || thrown instanceof TimeoutException
+                || thrown instanceof SocketTimeoutException
+                || Frames.isA(thrown, "java.net.http.HttpTimeoutException")
+                || Frames.isA(thrown, "org.awaitility.core.ConditionTimeoutException")
+                || Stream.of(thrown.getStackTrace())
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().equals(Waits.class.getName()));
+    }
+
+    public Optional<Sim> repetition() {
+        return Optional.ofNullable(repetition);
+    }
+}
