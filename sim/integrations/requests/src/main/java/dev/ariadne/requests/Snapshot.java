@@ -4,7 +4,9 @@ import dev.ariadne.requests.Database.Rows;
 import dev.ariadne.sim.effects.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,18 @@ final class Snapshot {
             }
             transactions = ConnectionUsage.transactions();
         }
-        return new Snapshot(DatabaseFinder.allOf(service, transactions), transactions);
+        // On PostgreSQL, a failed query would abort the test's transaction, and a successful one would keep its locks.
+        Map<Connection, Savepoint> savepoints = new IdentityHashMap<>();
+        try {
+            for (Connection transaction : transactions.values()) {
+                savepoints.put(transaction, transaction.setSavepoint());
+            }
+            return new Snapshot(DatabaseFinder.allOf(service, transactions), transactions);
+        } finally {
+            for (Map.Entry<Connection, Savepoint> each : savepoints.entrySet()) {
+                each.getKey().rollback(each.getValue());
+            }
+        }
     }
 
     /** Reads the committed rows of the same databases. */

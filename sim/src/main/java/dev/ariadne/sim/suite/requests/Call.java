@@ -14,7 +14,7 @@ public record Call(CallId id, Obstacle obstacle, List<String> writes) {
         MOCKED("Its test uses mocks instead of a database."),
         NO_DATA_SOURCE("The application context of its test has no data source."),
         MULTIPART("Multipart requests are not replayed."),
-        INTERCEPTED("An interceptor stops its calls before they reach the handler."),
+        INTERCEPTED("An interceptor stops the request before it reaches the handler."),
         REJECTED("The service rejects its calls in the tests.");
 
         public final String reason;

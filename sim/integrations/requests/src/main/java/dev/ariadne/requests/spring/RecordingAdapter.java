@@ -25,11 +25,9 @@ import org.springframework.mock.web.DelegatingServletInputStream;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.HandlerAdapter;
-import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
-import org.springframework.web.servlet.handler.MappedInterceptor;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
 /**
@@ -58,12 +56,7 @@ final class RecordingAdapter implements HandlerAdapter, Ordered {
                     && beans.getBeanNamesForType(RequestMappingHandlerAdapter.class, true, false).length > 0) {
                 RecordingAdapter adapter = new RecordingAdapter(web, recorder);
                 beans.registerSingleton(RecordingAdapter.class.getName(), adapter);
-                RejectionRecording rejections = new RejectionRecording(adapter.endpoints, recorder);
-                beans.registerSingleton(
-                        RejectionRecording.class.getName() + ".interceptor", new MappedInterceptor(null, rejections));
-                if (beans.getBeanNamesForType(HandlerExceptionResolver.class, true, false).length > 0) {
-                    beans.registerSingleton(RejectionRecording.class.getName(), rejections);
-                }
+                new RejectionRecording(adapter.endpoints, recorder).addTo(beans);
                 context.addApplicationListener(event -> {
                     if (event instanceof ContextRefreshedEvent) {
                         recorder.declare(adapter.endpoints.writes());
