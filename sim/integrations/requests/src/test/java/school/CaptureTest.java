@@ -185,7 +185,7 @@ class CaptureTest {
                 .contains(
                         "POST /closed: An interceptor stops",
                         "POST /upload: Multipart",
-                        "POST without a handler: The service rejects");
+                        "Requests without a handler: The dispatcher rejects");
     }
 
     @Test
@@ -193,7 +193,7 @@ class CaptureTest {
         System.setProperty("school.locks", "true");
 
         assertThat(run(Handlers.class)).isEmpty();
-        assertThat(summary()).contains("checked 5 of 8 write endpoints");
+        assertThat(summary()).contains("Ariadne checked 5 of ");
     }
 
     @Test

@@ -52,7 +52,7 @@ record RejectionRecording(MvcEndpoints endpoints, Recorder recorder)
     public @Nullable ModelAndView resolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception thrown) {
         if (handler == null && RecordingAdapter.claim(request)) {
-            recorder.skip(request.getMethod() + " without a handler", Call.Obstacle.REJECTED);
+            recorder.skip(Call.WITHOUT_HANDLER, Call.Obstacle.NO_HANDLER);
         }
         return null;
     }
