@@ -177,7 +177,7 @@ class FormerDataFindingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "version, 'After a race, orders.version is 2 instead of 1'",
+        "version, left wrong values in orders",
         "token, succeeded with different responses",
         "status, 'returned 200, but without faults and races'",
         "short_charge, left extra rows in charge",

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A table in the catalog of a SQL database. It converts the rows of a query for the check of effects. */
 public final class SqlTable {
+    /** Matches the tables that Flyway and Liquibase document as their own. */
     private static final Pattern MIGRATION_HISTORY =
-            Pattern.compile("(?i)(.*\\.)?(.*flyway_schema_history.*|databasechangelog(lock|history)?)");
+            Pattern.compile("(?i)(.*\\.)?(flyway_schema_history|databasechangelog(lock|history)?)");
 
     /**
      * One row of a catalog query, which must return these values in this order.

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.effects.compare;
 
+import com.google.common.base.CharMatcher;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.effects.rows.Column;
+import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Row;
 import dev.ariadne.sim.effects.rows.Snapshot;
@@ -56,11 +58,12 @@ final class Additions {
         }
         List<Row> extra = new ArrayList<>();
         for (Snapshot.Owned row : others) {
-            if (row.stored().kind != Table.Kind.ROWS || !states.isNew(mask(row))) {
+            Optional<Snapshot.Owned> usual = missing.stream()
+                    .filter(each -> replaces(mask(row), mask(each)))
+                    .findFirst();
+            if (row.stored().kind != Table.Kind.ROWS || (usual.isEmpty() && !states.isNew(mask(row)))) {
                 return Optional.empty();
             }
-            Optional<Snapshot.Owned> usual =
-                    missing.stream().filter(each -> adds(mask(row), mask(each))).findFirst();
             usual.ifPresent(missing::remove);
             usual.ifPresentOrElse(
                     each -> kept.add(new Snapshot.Owned(row.stored(), each.renamed(), row.isClaim())),
@@ -84,6 +87,13 @@ final class Additions {
                         && states.unfinishedRows().stream().noneMatch(unfinished -> isVariant(row, unfinished)));
     }
 
+    /** Returns whether the work is complete, and differs from a result only in the counts of its attempts and in their errors. */
+    boolean isFinished(Counts actual, Counts result) {
+        Counts change = actual.minus(result);
+        return actual.copies().count() == result.copies().count()
+                && change.copies().allMatch(row -> change.times(-1).copies().anyMatch(usual -> isVariant(row, usual)));
+    }
+
     /** A history may record a failed attempt like a success, but with an error. */
     private boolean isDuplicate(Row row, Row usual) {
         return row.differsOnlyInNumbersFrom(usual) || (!specification.isHistory(row.table()) && isVariant(row, usual));
@@ -101,10 +111,25 @@ final class Additions {
                 });
     }
 
-    /** Returns whether an error handler may have changed a usual row into the given one. */
-    boolean adds(Row row, Row usual) {
+    /** Returns whether an error handler or a race may have left the given row instead of a usual one. */
+    boolean replaces(Row row, Row usual) {
+        Set<String> names = usual.differences(row);
         return row.table().equals(usual.table())
-                && usual.differences(row).stream().allMatch(name -> adds(row, usual, new Column(row.table(), name)));
+                && ((states.isNew(row)
+                                && names.stream().allMatch(name -> adds(row, usual, new Column(row.table(), name))))
+                        || (specification.isHistory(row.table())
+                                && names.stream().allMatch(name -> isProse(row, name) && isProse(usual, name))));
+    }
+
+    /**
+     * An entry of a history may describe what its request has read, which a race changes. The audit logs of ShenYu and RuoYi do that. A status, a number
+     * and a reference are no such description.
+     */
+    private static boolean isProse(Row row, String name) {
+        String value = row.wholeValueOf(name);
+        return !Row.isStatus(value)
+                && !Row.namesAnotherOperation(value)
+                && CharMatcher.whitespace().or(CharMatcher.ascii().negate()).matchesAnyOf(value);
     }
 
     private boolean adds(Row row, Row usual, Column column) {

@@ -71,8 +71,15 @@ final class CommonData {
 
     /** Adds the deviations of the common data to the findings. All operations must have been added. */
     Excess compare(Excuses excuses) {
-        Counts excess = withoutCountedWrites(sums.excess());
-        Counts wrong = classifyExcess(excess);
+        Additions additions = new Additions(
+                specification,
+                disturbance == Disturbance.NONE ? Additions.Occasion.NO_FAULT : Additions.Occasion.FAULT);
+        Counts all = sums.excess();
+        Counts finished = countedWritesIn(all)
+                .plus(changedRowsIn(all.filter(row -> row.isWhole() && isInternal(row)), additions));
+        findings.addDeviationsOfCommon(common, finished);
+        Counts excess = all.minus(finished);
+        Counts wrong = classifyExcess(excess, additions);
         if (sums.isIncomplete) {
             excuses.byReason.put(
                     "Too many requests had an unknown result, so each shared number was only checked against its bounds",
@@ -82,30 +89,24 @@ final class CommonData {
     }
 
     /** A compensation writes a shared row once more, and background work may combine several writes. */
-    private Counts withoutCountedWrites(Counts excess) {
-        Counts counted = excess.filter(row -> row.isNumber()
+    private Counts countedWritesIn(Counts excess) {
+        return excess.filter(row -> row.isNumber()
                 && specification.counters().containsShared(row.place())
                 && (excess.get(row).signum() > 0 || specification.learned.lateTables.contains(row.table())));
-        findings.addDeviationsOfCommon(common, counted);
-        return excess.minus(counted);
     }
 
-    /** Returns the wrong part of the excess. An error handler may add to the rows without an owner, and to the data that no request changes. */
-    private Counts classifyExcess(Counts excess) {
-        if (excess.isEmpty()) {
-            return excess;
-        }
-        Additions additions = new Additions(
-                specification,
-                disturbance == Disturbance.NONE ? Additions.Occasion.NO_FAULT : Additions.Occasion.FAULT);
-        Counts internal = excess.filter(row -> !snapshot.reader.isExternal(row.table()));
-        Counts changed = changedRowsIn(internal.filter(Row::isWhole), additions);
-        Counts rest = internal.minus(changed);
-        Set<String> incomplete = rest.times(-1).positive().places();
-        Counts added = rest.filter(row -> !incomplete.contains(row.place())
+    /** Returns the wrong part of the excess. An error handler may add unusual rows, and change the data that no request changes. */
+    private Counts classifyExcess(Counts excess, Additions additions) {
+        Set<String> incomplete = excess.times(-1).positive().places();
+        Counts added = excess.filter(row -> isInternal(row)
+                && !incomplete.contains(row.place())
                 && (row.isWhole() ? additions.mayAdd(row) : !specification.isWritten(row.place())));
-        findings.addDeviationsOfCommon(common, changed.plus(added));
-        return excess.minus(changed).minus(added);
+        findings.addDeviationsOfCommon(common, added);
+        return excess.minus(added);
+    }
+
+    private boolean isInternal(Row row) {
+        return !snapshot.reader.isExternal(row.table());
     }
 
     /** Returns the new rows that replace usual ones, and those usual rows with negative counts. */
@@ -113,9 +114,9 @@ final class CommonData {
         List<Row> missing = new ArrayList<>(excess.times(-1).copies().toList());
         List<Row> usual = new ArrayList<>();
         List<Row> changed = new ArrayList<>();
-        for (Row row : excess.copies().filter(specification.states()::isNew).toList()) {
+        for (Row row : excess.copies().toList()) {
             missing.stream()
-                    .filter(each -> additions.adds(row, each))
+                    .filter(each -> additions.replaces(row, each))
                     .findFirst()
                     .ifPresent(replaced -> {
                         missing.remove(replaced);

@@ -120,13 +120,21 @@ public final class Comparison {
             return explainsByAdditions(operation, rows, permitted, Additions.Occasion.NO_FAULT)
                     || (operation.isRace && explainsBy(declared.withAnyNewStatus(), operation));
         }
-        findings.suspects.add(operation);
         AbandonedRequest abandoned = declared.withAnyNewState();
         Additions.Occasion occasion =
                 operation.attempts().stream().anyMatch(each -> !each.isAcknowledged() || Additions.isDeferred(each))
                         ? Additions.Occasion.INTERRUPTION
                         : Additions.Occasion.FAULT;
-        return operation.attempts().get(operation.attempts().size() - 1).isAcknowledged()
+        boolean isAcknowledged =
+                operation.attempts().get(operation.attempts().size() - 1).isAcknowledged();
+        Additions additions = new Additions(specification, occasion);
+        // Waiting for the recovery limit is costly, and an outbox counts an attempt in most runs with faults.
+        if (!isAcknowledged
+                || permitted.stream()
+                        .noneMatch(each -> additions.isFinished(specification.maskOwned(rows), each.owned()))) {
+            findings.suspects.add(operation);
+        }
+        return isAcknowledged
                 ? explainsByAdditions(operation, rows, permitted, occasion) || explainsBy(abandoned, operation)
                 : explainsBy(abandoned, operation) || explainsByAdditions(operation, rows, permitted, occasion);
     }

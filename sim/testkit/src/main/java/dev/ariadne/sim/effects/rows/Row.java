@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  */
 public record Row(String table, String sharedRow, Map<String, String> cells) implements Serializable {
     static final String NUMBER = "<number>";
+    static final String FOREIGN_KEY = "<key of another operation>";
+    static final String FOREIGN_ID = "{another ID}";
     private static final int VALUE_LENGTH_MAX = 40;
 
     public static Row whole(String table, Map<String, String> cells) {
@@ -35,6 +37,10 @@ public record Row(String table, String sharedRow, Map<String, String> cells) imp
     /** Returns whether a value is a single word, as a status is. */
     public static boolean isStatus(String value) {
         return value.matches("[\\p{L}_-]+");
+    }
+
+    public static boolean namesAnotherOperation(String value) {
+        return value.contains(FOREIGN_KEY) || value.contains(FOREIGN_ID);
     }
 
     public boolean hasStatusIn(String column) {

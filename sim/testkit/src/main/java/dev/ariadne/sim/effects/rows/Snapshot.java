@@ -181,7 +181,6 @@ public final class Snapshot {
         String other = reader.operationsByUuid.getOrDefault(link, ownersOfKeys.getOrDefault(link, ""));
         boolean isForeign = !other.isEmpty() && !other.equals(owner);
         return sharedRows.namesByLink.getOrDefault(
-                link,
-                isForeign ? "<key of another operation>" : reader.operationsByUuid.containsKey(link) ? "{uuid}" : KEY);
+                link, isForeign ? Row.FOREIGN_KEY : reader.operationsByUuid.containsKey(link) ? "{uuid}" : KEY);
     }
 }

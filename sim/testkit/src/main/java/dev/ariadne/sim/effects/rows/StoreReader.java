@@ -265,7 +265,7 @@ public final class StoreReader {
         return id.matcher(instance.matcher(text).replaceAll("<instance>"))
                 .replaceAll(found -> idOf(found).equals(owner)
                         ? "{id}"
-                        : operationsByUuid.containsValue(idOf(found)) ? "{another ID}" : "$0");
+                        : operationsByUuid.containsValue(idOf(found)) ? Row.FOREIGN_ID : "$0");
     }
 
     /** Decodes a row that no store has. */

@@ -4,6 +4,7 @@ import static dev.ariadne.sim.effects.compare.FakeService.add;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.effects.learn.Learner;
+import dev.ariadne.sim.effects.rows.Disturbance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -192,6 +193,23 @@ class LearnedRolesTest {
                 .satisfies(found -> assertThat(found.data().detail()).endsWith("add .ignoring(\"b\")."))
                 .satisfies(found -> assertThat(found.formers()).hasSize(2));
         assertThat(differences(program.andThen(app -> app.ignored.add("b")))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"from 1 to 2, no change, 0", "RAISED, KEPT, 1", "1, 0, 1"})
+    void racing_entry_of_a_history_may_differ_only_in_its_prose(String first, String repeated, int found) {
+        assertThat(differences(app -> {
+                    app.races = true;
+                    app.disturbance = Disturbance.NONE;
+                    app.handle(id -> {
+                        boolean exists = app.has("a", id);
+                        app.insert("b", "name", id, "text", exists && !app.isHit ? repeated : first);
+                        if (!exists) {
+                            app.insert("a", "name", id);
+                        }
+                    });
+                }))
+                .hasSize(found);
     }
 
     @Test
