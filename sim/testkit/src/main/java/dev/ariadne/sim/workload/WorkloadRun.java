@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import dev.ariadne.sim.workload.checks.Acknowledgements;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a workload to its load, its checks and its script. The load exists from the first start of the setup, which freezes the settings. */
@@ -92,11 +93,16 @@ final class WorkloadRun {
         return prepared;
     }
 
-    private RequestSender sender() {
+    private RequestSender sender(Acknowledgements acknowledgements) {
         Workload.Operation current = Objects.requireNonNull(opened);
         return current instanceof OpenScript open
-                ? open.runner().sender()
+                ? open.runner().sender(acknowledgements)
                 : new RequestSender.OfJava(workload.name, current::run);
+    }
+
+    /** Returns the tasks that the test's thread must run periodically while the service recovers. */
+    Stream<Runnable> beginRecovery() {
+        return Stream.ofNullable(effects).map(CheckedLoad::beginRecovery);
     }
 
     /** Returns the machines whose processes do not survive the end of the load. */

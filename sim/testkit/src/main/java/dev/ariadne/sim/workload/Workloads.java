@@ -270,6 +270,7 @@ public final class Workloads {
         }
         List<Recovery> recoveries =
                 new ArrayList<>(loads.stream().map(Recovery::new).toList());
+        List<Runnable> tasks = current.stream().flatMap(WorkloadRun::beginRecovery).toList();
         // A server that exits just after it has become ready would otherwise boot hundreds of times.
         harness.machines().forEach(machine -> Services.setRestartBackoff(machine, true));
         while (recoveries.stream().filter(Recovery::isDecided).count() < recoveries.size()) {
@@ -277,6 +278,7 @@ public final class Workloads {
             recoveries.stream().filter(Recovery::isOverdue).forEach(recovery -> recovery.check(event));
             recoveries.removeIf(Recovery::isOverdue);
             harness.poll(CHECK_INTERVAL, () -> false);
+            tasks.forEach(Runnable::run);
         }
         recoveries.forEach(recovery -> recovery.check(event));
         harness.machines().forEach(machine -> Services.setRestartBackoff(machine, false));

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import dev.ariadne.sim.effects.rows.Snapshot;
 import java.util.stream.Stream;
 
 /** Checks the effects of one workload in one run. */
@@ -112,6 +113,17 @@ public final class EffectsCheck {
     /** Returns whether a retry has the result of a repetition without faults, so that it does not show an outage. */
     public boolean isUsualForRetry(Attempt retry) {
         return specification.confirms(retry);
+    }
+
+    public Learned learned() {
+        return specification.learned;
+    }
+
+    /** Returns whether the own rows of each operation are now those of an order. */
+    public boolean haveRowsOf(List<Operation> operations, List<Integer> order) {
+        List<Counts> permitted = Lists.transform(specification.effectsOf(order), Specification.Effect::owned);
+        Snapshot now = observer.snapshot();
+        return operations.stream().allMatch(each -> permitted.contains(specification.maskOwned(now.rowsOf(each))));
     }
 
     /** Returns whether a request has had this result in some order without faults. */

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import dev.ariadne.sim.effects.rows.KnownResponses;
 import java.util.TreeSet;
 
 /** The part of {@link Learned} that concerns the client's view. Each {@link Trial} has its own responses. */
 @SuppressWarnings("serial")
 public final class LearnedResponses implements Serializable {
     public final ResponseMasks masks = new ResponseMasks();
+    public final KnownResponses known = new KnownResponses();
 
     /** The steps of the reads that change data, and therefore count as writes. */
     public final Set<Integer> writingReads = new TreeSet<>();

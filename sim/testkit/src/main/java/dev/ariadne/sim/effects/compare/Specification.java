@@ -246,7 +246,7 @@ public final class Specification {
                                 .operation
                                 .attempts()
                                 .get(attempt.step + 1))
-                        .anyMatch(again -> again.outcome == attempt.outcome && again.result.equals(attempt.result));
+                        .anyMatch(again -> again.result.equals(attempt.result));
     }
 
     /** Returns the results of the orders with every acknowledged request of the operation, and with any of its other requests. */

@@ -109,6 +109,7 @@ public final class Observer {
                 + (hasSucceeded
                         ? ", although it succeeded at first. If it has used up a stock or a quota, raise that limit"
                         : "")
+                + (failed.step > 0 ? ". If it needs the background work of an earlier request, add eventually()" : "")
                 + ":\n" + failure
                 + (failed.wholeResponse.isEmpty() ? "" : "\nThe whole response:\n" + failed.wholeResponse);
     }

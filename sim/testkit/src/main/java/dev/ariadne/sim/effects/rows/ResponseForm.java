@@ -30,6 +30,7 @@ public final class ResponseForm implements Serializable {
 
     private final Map<String, Value> required = new TreeMap<>();
     private final Set<String> seen = new TreeSet<>();
+    private final Set<String> ignored = new TreeSet<>();
     private boolean hasSamples;
 
     public enum Resemblance {
@@ -72,6 +73,16 @@ public final class ResponseForm implements Serializable {
         boolean isConstant() {
             return text != null && !hasId() && !text.contains(StoredRow.TIME);
         }
+    }
+
+    /** Permits any value for the member with a JSON Pointer, and for its parts. The pointer may end with an asterisk. */
+    public void ignore(String pointer) {
+        ignored.add(pointer.endsWith("*") ? pointer.substring(0, pointer.length() - 1) : pointer + "/");
+        required.keySet().removeIf(this::isIgnored);
+    }
+
+    private boolean isIgnored(String member) {
+        return ignored.stream().anyMatch(prefix -> (member + "/").regionMatches(true, 0, prefix, 0, prefix.length()));
     }
 
     /** Adds a sample. */
@@ -163,6 +174,6 @@ public final class ResponseForm implements Serializable {
     }
 
     private boolean hasNewMember(Map<String, String> members) {
-        return members.keySet().stream().anyMatch(member -> !seen.contains(generalize(member)));
+        return members.keySet().stream().anyMatch(member -> !seen.contains(generalize(member)) && !isIgnored(member));
     }
 }

@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.io.IOException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Runs the operations of a load whose effects are checked, and reports the verdict. */
@@ -53,6 +55,7 @@ public final class CheckedLoad {
         this.service = service;
         this.check = check;
         this.effects = effects;
+        service.acknowledgements.beginCheck(check.learned(), service.requests(), effects.ignored());
         service.countAssertionsOf(operation -> !excusesAssertionOf(operation));
         draws = load.harness().world().draws("workload.effects");
     }
@@ -67,7 +70,7 @@ public final class CheckedLoad {
     public static Optional<CheckedLoad> prepare(
             Load load,
             EffectSettings effects,
-            Supplier<RequestSender> sender,
+            Function<Acknowledgements, RequestSender> sender,
             List<Machine> restartable,
             Set<String> completed) {
         LoadService service = new LoadService(load, sender, restartable, completed);
@@ -89,7 +92,9 @@ public final class CheckedLoad {
         EffectsReference reference = load.harness().effects().reference;
         if (reference instanceof EffectsReference.Learning learning
                 && learning.workload().equals(load.name())) {
-            learning.result().accept(Learner.learn(settings, service));
+            Learned learned = Learner.learn(settings, service);
+            service.acknowledgements.saveIn(learned);
+            learning.result().accept(learned);
         } else if (reference instanceof EffectsReference.Checking checking) {
             load.harness().schedule().calm();
             Supplier<Learned> ofLearningRun =
@@ -144,12 +149,23 @@ public final class CheckedLoad {
         int number = operations.size();
         int length = number % 2 == 0 ? all : 1 + number / 2 % all;
         while (operation.prefix.size() < length && operation.tail.isEmpty()) {
-            service.attempt(operation, operation.prefix.size());
+            attemptFirst(operation);
             SimThread.simulate(() -> {
                 if (check.isKnown(operation.tail.get(0))) {
                     operation.extendPrefix();
                 }
             });
+        }
+    }
+
+    /** Without faults, an unusual response may be a rare form of a success. It ends its operation, but is not a failure that needs a cause. */
+    private void attemptFirst(Operation operation) throws Exception {
+        try {
+            service.attempt(operation, operation.prefix.size());
+        } catch (IOException e) {
+            if (!SimThread.simulate(() -> load.isCalm() && Acknowledgements.isUnusual(operation.tail.get(0)))) {
+                throw e;
+            }
         }
     }
 
@@ -190,6 +206,11 @@ public final class CheckedLoad {
         }
     }
 
+    /** Returns a task that the test's thread must run periodically while the service recovers. */
+    public Runnable beginRecovery() {
+        return new StreakReview(load, service, check);
+    }
+
     /** Only the test's thread may call this, while the load is not running. */
     public void finish() {
         if (!hasWrongData) {
@@ -218,6 +239,7 @@ public final class CheckedLoad {
     }
 
     private void reportGaps(EffectsCheck.Result result) {
+        service.acknowledgements.gap().ifPresent(load.harness().alarms().remarks::add);
         List<String> gaps = new ArrayList<>(result.gaps());
         // Ariadne cannot know which server a store of the test reads.
         String reason = effects.stores().isEmpty()

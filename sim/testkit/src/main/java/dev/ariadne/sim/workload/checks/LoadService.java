@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Lets the test's thread send the requests of a load, on that load's machine. */
@@ -43,9 +44,11 @@ final class LoadService implements Service {
     private final Harness harness;
     private final List<Machine> restartable;
     private final Map<String, String> idsByUuid = new HashMap<>();
-    private final Supplier<RequestSender> sender;
+    private final Function<Acknowledgements, RequestSender> sender;
     private final List<Request> requests;
     private final Set<String> completed;
+
+    final Acknowledgements acknowledgements;
 
     /** Selects the operations whose failed assertions count. None does while the service is being learned. */
     private Predicate<Operation> countsAssertion = any -> false;
@@ -60,11 +63,12 @@ final class LoadService implements Service {
      * @param restartable the servers that the test's faults can restart
      * @param completed receives the IDs of the operations whose requests were all acknowledged
      */
-    LoadService(Load load, Supplier<RequestSender> sender, List<Machine> restartable, Set<String> completed) {
+    LoadService(Load load, Function<Acknowledgements, RequestSender> sender, List<Machine> restartable, Set<String> completed) {
         this.load = load;
         this.sender = sender;
         this.completed = completed;
-        requests = sender.get().requests();
+        acknowledgements = new Acknowledgements(load);
+        requests = sender().requests();
         this.restartable = restartable;
         harness = load.harness();
     }
@@ -74,7 +78,7 @@ final class LoadService implements Service {
     }
 
     RequestSender sender() {
-        return sender.get();
+        return sender.apply(acknowledgements);
     }
 
     void countAssertionsOf(Predicate<Operation> operations) {
@@ -114,6 +118,7 @@ final class LoadService implements Service {
             sender().send(operation, attempt, isInOrder);
         } finally {
             SimThread.simulate(() -> {
+                acknowledgements.ended(operation, attempt);
                 long steps = operation.attempts().stream()
                         .filter(Attempt::isAcknowledged)
                         .map(each -> each.step)
@@ -178,6 +183,7 @@ final class LoadService implements Service {
         } catch (Exception | AssertionError e) {
             // The attempt has no response, so it is not compared.
         }
+        SimThread.simulate(() -> acknowledgements.ended(operation, attempt));
     }
 
     @Override
@@ -285,6 +291,7 @@ final class LoadService implements Service {
     public void restart() {
         restartable.forEach(Machine::kill);
         restartable.forEach(Machine::start);
-        harness.awaitReady();
+        // A service may report a lost session with the status 200. The learner also sees the data that a login changes.
+        runTogether(() -> sender().logInAgain());
     }
 }

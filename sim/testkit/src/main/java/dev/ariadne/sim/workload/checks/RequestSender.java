@@ -30,6 +30,9 @@ public interface RequestSender {
     /** Sends a read without checking its response or saving its values, and records its result in the attempt. */
     void read(Operation operation, Attempt attempt) throws Exception;
 
+    /** Repeats the logins, if there are any. */
+    default void logInAgain() throws InterruptedException {}
+
     /** Excludes the operations so far from the final requests. */
     default void forgetOperations() {}
 

@@ -54,7 +54,7 @@ final class Excuses {
         return context.mayHaveRestartedSince(moment) || context.hasBegunSince(moment, fault -> true);
     }
 
-    private static boolean movesClock(Fault fault) {
+    static boolean movesClock(Fault fault) {
         return fault instanceof Fault.AdvanceDate
                 || fault instanceof Fault.SetClock
                 || fault instanceof Fault.SkipClock;

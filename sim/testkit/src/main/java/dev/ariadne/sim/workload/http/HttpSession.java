@@ -53,10 +53,6 @@ final class HttpSession implements SessionValues {
         loginGeneration = shared.generation;
     }
 
-    static String wordOf(String id) {
-        return id.replaceAll("[^\\p{L}\\p{N}]", "");
-    }
-
     /** Forgets the operation's own cookies and saved values. */
     void reset() {
         SimThread.simulate(() -> {
@@ -96,7 +92,7 @@ final class HttpSession implements SessionValues {
     public Placeholders placeholders() {
         return SimThread.simulate(() -> {
             Map<String, String> builtIn = Map.of(
-                    Placeholders.ID, id, Placeholders.UUID, OperationIds.uuidOf(id), Placeholders.WORD, wordOf(id));
+                    Placeholders.ID, id, Placeholders.UUID, OperationIds.uuidOf(id), Placeholders.WORD, OperationIds.wordOf(id));
             return new Placeholders(
                     new TreeMap<>(Maps.filterKeys(builtIn, name -> !script.names.contains(name))), textsOf(visible()));
         });

@@ -36,6 +36,11 @@ record RunContext(@Nullable Load load) {
         return load != null && SimThread.simulate(load.harness()::faultsAreActive);
     }
 
+    /** Returns whether it is known that no fault can explain a response. */
+    boolean isCalm() {
+        return load != null && SimThread.simulate(load::isCalm);
+    }
+
     boolean mayHaveHadFault() {
         return load == null || !SimThread.simulate(load.harness()::isUndisturbed);
     }

@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import dev.ariadne.sim.workload.checks.Acknowledgements;
+import dev.ariadne.sim.workload.checks.Acknowledgements.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +39,13 @@ public final class ScriptRunner {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final long POLL_MILLIS = 250;
     private static final long FINAL_POLL_MILLIS_MAX = 8_000;
+    private static final Judge BY_STATUS = response -> Verdict.SUCCESS;
 
     final Script script;
     private final RunContext context;
     private final Excuses excuses;
     private final SharedSession shared;
+    private final BackgroundWaits waits;
     private final Map<String, Progress> operations = new LinkedHashMap<>();
 
     /** The responses of the current final check since its last write. All operations can share one response for a listing. */
@@ -55,6 +58,13 @@ public final class ScriptRunner {
      * @param event precedes the check, such as "180 s without requests"
      */
     record FinalCheck(String phase, String event) {}
+
+    /** Receives each response, and decides whether its body contradicts its status. */
+    interface Judge {
+        Verdict verdictOf(Response response);
+    }
+
+    record Judged(Response response, Verdict verdict) {}
 
     /** The state of one operation, which lasts across its retries. */
     private static final class Progress {
@@ -78,9 +88,6 @@ public final class ScriptRunner {
         @Nullable
         IOException outage;
 
-        @Nullable
-        Response last;
-
         /** Selects the instance for the next request. */
         int instance;
 
@@ -97,6 +104,7 @@ public final class ScriptRunner {
         this.script = script;
         this.context = context;
         excuses = new Excuses(context);
+        waits = new BackgroundWaits(context, checksEffects);
         shared = new SharedSession(script, context, checksEffects);
         try {
             shared.setUp();
@@ -121,8 +129,8 @@ public final class ScriptRunner {
         return new ScriptRunner(script, new RunContext(null), /* checksEffects= */ false);
     }
 
-    public RequestSender sender() {
-        return new ScriptSender(this);
+    public RequestSender sender(Acknowledgements acknowledgements) {
+        return new ScriptSender(this, acknowledgements);
     }
 
     /** Sends the final requests and decides the pending reads. Only the test's thread may call this, after the load has ended. */
@@ -139,26 +147,26 @@ public final class ScriptRunner {
         return HttpSession.textsOf(shared.saved);
     }
 
-    /** Sends only the next request of an operation, and passes its last response to the listener. */
-    void sendInOrder(String id, int step, Consumer<Response> listener) throws IOException, InterruptedException {
+    /** Sends only the next request of an operation. */
+    void sendInOrder(String id, int step, Judge judge) throws IOException, InterruptedException {
         Progress progress = progressOf(id);
         progress.next = step;
-        progress.last = null;
         try {
-            sendNext(progress);
+            sendNext(progress, judge);
             progress.next++;
         } catch (AssertionError e) {
             progress.mustStartOver = true; // the final check would report the same bug again
             throw e;
-        } finally {
-            Optional.ofNullable(progress.last).ifPresent(listener);
         }
     }
 
     /** Sends a request without checking its response. */
-    Response sendOutOfOrder(String id, int step) throws IOException, InterruptedException {
-        Progress progress = progressOf(id);
-        return progress.session.send(script.requests.get(step), progress.instance++);
+    Judged sendOutOfOrder(String id, int step, Judge judge) throws IOException, InterruptedException {
+        return send(script.requests.get(step), progressOf(id), judge);
+    }
+
+    void logInAfterRestart() throws InterruptedException {
+        shared.logInAfterRestart();
     }
 
     /** Records the success of a request of {@link #sendOutOfOrder}, so that the final requests can check its operation. */
@@ -195,7 +203,7 @@ public final class ScriptRunner {
         }
         try {
             for (; progress.next < script.requests.size(); progress.next++) {
-                sendNext(progress);
+                sendNext(progress, BY_STATUS);
             }
         } catch (AssertionError e) {
             SimThread.simulate(() -> operations.remove(id)); // the final check would report the same bug again
@@ -203,55 +211,110 @@ public final class ScriptRunner {
         }
     }
 
-    private void sendNext(Progress progress) throws IOException, InterruptedException {
+    private void sendNext(Progress progress, Judge judge) throws IOException, InterruptedException {
         ScriptRequest request = script.requests.get(progress.next);
         boolean isRepeated = progress.furthest >= progress.next;
         progress.furthest = Math.max(progress.furthest, progress.next);
-        long deadline = now() + HttpSession.TIMEOUT.toNanos();
+        long waited = waits.nanosBefore(progress.next);
+        long start = now();
+        boolean needsWait = false;
         while (true) {
             Moment sent = context.moment();
-            Response response = send(request, progress);
-            Optional<Mismatch> mismatch = request.check(response, progress.session);
-            if (mismatch.isEmpty() || (isRepeated && request.isDelete() && response.isNotFound())) {
-                succeeded(request, response, progress);
-                return;
-            } else if (request.mayBeTruncated(response) && context.hasRestartedSince(sent)) {
-                throw new IOException(response + ", but the end of a process may have truncated that body.");
-            } else if (!request.isEventual) {
-                throw rejected(request, response, mismatch.get(), progress, isRepeated);
-            } else if (now() >= deadline) {
-                throw pending(response, mismatch.get(), progress);
+            Judged judged = send(request, progress, judge);
+            Response response = judged.response;
+            boolean isOverdue = now() - start >= HttpSession.TIMEOUT.toNanos();
+            if (isIndeterminate(request, judged, progress)) {
+                boolean isPolledRead = request.isEventual && !request.isWrite() && judged.verdict.isUnusual();
+                if (isOverdue || !(isPolledRead || waits.mayRepeat(request))) {
+                    throw outage(request, judged, progress);
+                }
+                needsWait = true;
+            } else {
+                Optional<Mismatch> mismatch = request.check(response, progress.session);
+                if (mismatch.isEmpty() || (isRepeated && request.isDelete() && response.isNotFound())) {
+                    if (needsWait) {
+                        waits.extend(progress.next, waited, sent.time() - start);
+                    }
+                    succeeded(request, response, progress);
+                    waits.awaitWorkBefore(progress.next + 1); // a race that follows needs that work too
+                    return;
+                } else if (request.mayBeTruncated(response) && context.hasRestartedSince(sent)) {
+                    throw new IOException(response + ", but the end of a process may have truncated that body.");
+                } else if (!request.isEventual) {
+                    throw rejected(request, response, mismatch.get(), progress, isRepeated);
+                } else if (isOverdue) {
+                    throw pending(response, mismatch.get(), progress);
+                }
+                needsWait |= request.isWrite();
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 
-    /** Throws if the service is unavailable. */
-    private Response send(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
-        Response response;
+    /** Repeats the login if a restart may explain an unusual response or the status 403. The request is then repeated too, unless it may have had an effect. */
+    private Judged send(ScriptRequest request, Progress progress, Judge judge)
+            throws IOException, InterruptedException {
         try {
-            response = progress.session.send(request, progress.instance++);
-            progress.last = response;
+            for (boolean mayLogIn = true; ; mayLogIn = false) {
+                Moment sent = context.moment();
+                int generation = shared.generation;
+                Response response = progress.session.send(request, progress.instance++);
+                Judged judged = new Judged(response, judge.verdictOf(response));
+                boolean isAccepted = request.accepts(response.status());
+                boolean isForbidden = response.status() == HttpURLConnection.HTTP_FORBIDDEN && !isAccepted;
+                if (!isForbidden && !judged.verdict.isUnusual()) {
+                    if (isAccepted) {
+                        shared.succeeded(request, sent);
+                    }
+                    return judged;
+                } else if (!mayLogIn || !shared.mayHaveLostLogin(request)) {
+                    return judged;
+                }
+                shared.logInAgain(generation, progress.instance);
+                if (request.isWrite() && (!isForbidden || response.isSeeOther())) {
+                    return judged;
+                }
+            }
         } catch (IOException e) {
             progress.outage = e;
             throw e;
         }
-        if (response.isTemporary() && !request.accepts(response.status())) {
-            IOException outage = failureOf(request, response);
-            if (response.status() != TOO_MANY_REQUESTS) {
-                progress.outage = outage;
-            }
-            throw outage;
+    }
+
+    /** Returns whether a response says nothing about its request, so that it can be neither right nor wrong. */
+    private static boolean isIndeterminate(ScriptRequest request, Judged judged, Progress progress) {
+        Response response = judged.response;
+        return switch (judged.verdict) {
+            case SUCCESS, REPETITION -> response.isTemporary() && !request.accepts(response.status());
+            case DOUBT -> progress.session.wouldPass(request, response);
+            case ERROR -> true;
+        };
+    }
+
+    private IOException outage(ScriptRequest request, Judged judged, Progress progress) {
+        IOException outage = failureOf(request, judged);
+        if (judged.response.status() != TOO_MANY_REQUESTS) {
+            progress.outage = outage;
         }
-        return response;
+        return outage;
+    }
+
+    /** Throws if the service is unavailable. */
+    private Response sendFinalOnce(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
+        Judged judged = send(request, progress, BY_STATUS);
+        if (isIndeterminate(request, judged, progress)) {
+            throw outage(request, judged, progress);
+        }
+        return judged.response;
     }
 
     /**
      * Returns the exception of an ordinary failure. If a retry continues at the failed request, an outage can end at any request of the script, so the
      * request is not part of the evidence.
      */
-    IOException failureOf(ScriptRequest request, Response response) {
-        return failureOf(request, response, response.toString());
+    IOException failureOf(ScriptRequest request, Judged judged) {
+        String remark = judged.verdict.isUnusual() ? ", which does not resemble a success without faults." : "";
+        return failureOf(request, judged.response, judged.response + remark);
     }
 
     private IOException failureOf(ScriptRequest request, Response response, String text) {
@@ -386,7 +449,7 @@ public final class ScriptRunner {
                 // A remaining read may save a value that a final request needs.
                 while (progress.isPending
                         || (isAcknowledged && !progress.mustStartOver && progress.next < script.requests.size())) {
-                    sendNext(progress);
+                    sendNext(progress, BY_STATUS);
                     progress.next++;
                 }
             });
@@ -407,7 +470,12 @@ public final class ScriptRunner {
             throws IOException, InterruptedException {
         String key = SimThread.simulate(() -> progress.session.keyOf(request));
         Response reused = finalResponses.remove(key);
-        Response response = reused == null ? send(request, progress) : reused;
+        boolean mayHaveLostLogin = !request.isWrite() && shared.mayHaveLostLogin(request);
+        Response response = reused == null ? sendFinalOnce(request, progress) : reused;
+        if (mayHaveLostLogin && !progress.session.wouldPass(request, response)) {
+            shared.logInAgain(shared.generation, progress.instance); // a lost session may have the status 200
+            response = sendFinalOnce(request, progress);
+        }
         Mismatch mismatch = request.check(response, progress.session).orElse(null);
         if (mismatch == null) {
             if (request.isWrite()) {

@@ -17,10 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import dev.ariadne.sim.workload.checks.Acknowledgements;
+import dev.ariadne.sim.workload.checks.Acknowledgements.Verdict;
+import dev.ariadne.sim.workload.http.ScriptRunner.Judged;
 import java.util.stream.Collectors;
 
 /** Sends the requests of a script one by one, for the check of effects. */
-record ScriptSender(ScriptRunner runner) implements RequestSender {
+record ScriptSender(ScriptRunner runner, Acknowledgements acknowledgements) implements RequestSender {
     @Override
     public List<Request> requests() {
         List<ScriptRequest> all = runner.script.requests;
@@ -67,15 +70,18 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
                         operation.id, attempt.step, response -> record(request, response, operation, attempt));
                 return;
             }
-            Response response = runner.sendOutOfOrder(operation.id, attempt.step);
+            Judged judged = runner.sendOutOfOrder(
+                    operation.id, attempt.step, response -> record(request, response, operation, attempt));
             // A repetition must not replace the saved key of the entity.
-            boolean isFirstSuccess = SimThread.simulate(() -> operation.attempts().stream()
-                    .noneMatch(each -> each.step == attempt.step && each.isAcknowledged()));
-            record(request, response, operation, attempt);
-            if (!attempt.isAcknowledged()) {
-                throw runner.failureOf(request, response);
-            } else if (isFirstSuccess && request.check(response, session).isEmpty() && !operation.isRace) {
+            boolean isFirstSuccess = (attempt.isAcknowledged() || judged.verdict() == Verdict.REPETITION)
+                    && SimThread.simulate(() -> operation.attempts().stream()
+                            .noneMatch(each ->
+                                    each.step == attempt.step && !each.equals(attempt) && each.isAcknowledged()));
+            if (isFirstSuccess && request.check(judged.response(), session).isEmpty() && !operation.isRace) {
                 runner.acknowledged(operation.id, attempt.step);
+            }
+            if (!attempt.isAcknowledged()) {
+                throw runner.failureOf(request, judged);
             }
         } finally {
             SimThread.simulate(() -> operation.saved.putAll(session.savedValues()));
@@ -86,7 +92,12 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
     public void read(Operation operation, Attempt attempt) throws IOException, InterruptedException {
         ScriptRequest request = runner.script.requests.get(attempt.step);
         requireSavedValues(request, runner.sessionOf(operation.id), attempt);
-        record(request, runner.sendOutOfOrder(operation.id, attempt.step), operation, attempt);
+        runner.sendOutOfOrder(operation.id, attempt.step, response -> record(request, response, operation, attempt));
+    }
+
+    @Override
+    public void logInAgain() throws InterruptedException {
+        runner.logInAfterRestart();
     }
 
     private void requireSavedValues(ScriptRequest request, HttpSession session, Attempt attempt) throws IOException {
@@ -103,7 +114,7 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
         runner.forgetOperations();
     }
 
-    private static void record(ScriptRequest request, Response response, Operation operation, Attempt attempt) {
+    private Verdict record(ScriptRequest request, Response response, Operation operation, Attempt attempt) {
         if (operation.isPriming) {
             attempt.wholeResponse = SimThread.simulate(response::wholeText);
         }
@@ -112,5 +123,6 @@ record ScriptSender(ScriptRunner runner) implements RequestSender {
         attempt.outcome =
                 request.accepts(status) ? Outcome.ACKNOWLEDGED : status / 100 == 4 ? Outcome.REJECTED : Outcome.FAILED;
         attempt.result = response.diversion() == null ? "returned " + status : "was redirected";
+        return SimThread.simulate(() -> acknowledgements.apply(operation, attempt));
     }
 }

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import dev.ariadne.sim.workload.http.RunContext.Moment;
 import org.jspecify.annotations.Nullable;
 
 /** The state that all operations of a script share. It sends the requests of {@code HttpScript.once} and {@code HttpScript.asLogin}. */
 final class SharedSession {
     private static final long POLL_MILLIS = 250;
     private static final long POLLS_MAX = HttpSession.TIMEOUT.toMillis() / POLL_MILLIS;
+    private static final int LOGINS_AFTER_RESTART_MAX = 4;
 
     final Script script;
     final HttpClient client = HttpClient.newBuilder()
@@ -45,12 +47,18 @@ final class SharedSession {
     private final String id;
     private boolean isLoggingIn;
 
+    /** The start of the setup, and for each request that of its latest success. A success of another request may need no login. */
+    private final Moment start;
+
+    private final Map<ScriptRequest, Moment> lastSuccesses = new LinkedHashMap<>();
+
     /** The time of the first page that has announced an outage although no fault was active, or -1. */
     private long firstNoticeAt = -1;
 
     SharedSession(Script script, RunContext context, boolean checksEffects) {
         this.script = script;
         this.context = context;
+        start = context.moment();
         Load load = context.load();
         id = (load == null ? "once" : load.name()) + "-0";
         this.checksEffects = checksEffects;
@@ -111,6 +119,30 @@ final class SharedSession {
                 }
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    void succeeded(ScriptRequest request, Moment sent) {
+        SimThread.simulate(() -> lastSuccesses.put(request, sent));
+    }
+
+    /** Returns whether a restart or a fault of a clock may have ended the shared session since a request last succeeded. */
+    boolean mayHaveLostLogin(ScriptRequest request) {
+        Moment valid = SimThread.simulate(() -> lastSuccesses.getOrDefault(request, start));
+        return !logins.isEmpty()
+                && (context.hasRestartedSince(valid) || context.hasBegunSince(valid, Excuses::movesClock));
+    }
+
+    /** Repeats the logins on a service that may still be starting. If they keep failing, the first rejected request repeats them. */
+    void logInAfterRestart() throws InterruptedException {
+        for (int attempt = 0; attempt < LOGINS_AFTER_RESTART_MAX && !logins.isEmpty(); attempt++) {
+            TimeUnit.SECONDS.sleep(1L << attempt);
+            try {
+                logInAgain(generation, 0);
+                return;
+            } catch (IOException e) {
+                // The next attempt waits longer.
+            }
         }
     }
 

@@ -50,6 +50,7 @@ public final class Load {
 
     private @Nullable LoadOperation operation;
     private int openIncarnation;
+    private boolean hasStarted;
     private boolean isRunning;
     private boolean isReopening;
     private int probeThreads;
@@ -213,6 +214,7 @@ public final class Load {
     }
 
     public void start() {
+        hasStarted = true;
         startedAt = now();
         usualPace = LightLoad.suits(this) ? new LightLoad(this) : usualPace;
         pace = harness.schedule()
@@ -220,6 +222,11 @@ public final class Load {
                 .<Pace>map(dense -> new DenseRounds(dense, this))
                 .orElse(usualPace);
         resume();
+    }
+
+    /** Returns whether no fault can explain a response, because the load has not started yet or no fault has begun. The hooks must be disabled. */
+    public boolean isCalm() {
+        return !hasStarted || harness.isUndisturbed();
     }
 
     /** Limits the turns that a load has during the faults. The load must have just started. */

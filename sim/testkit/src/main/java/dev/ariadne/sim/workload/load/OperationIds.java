@@ -45,4 +45,14 @@ public final class OperationIds {
     void acknowledge(String id) {
         acknowledged.add(id);
     }
+
+    /** Returns the letters and digits of an ID. */
+    public static String wordOf(String id) {
+        return id.replaceAll("[^\\p{L}\\p{N}]", "");
+    }
+
+    /** Replaces an ID, its UUID and its word in a text. */
+    public static String replaceIn(String text, String id, String replacement) {
+        return text.replace(uuidOf(id), replacement).replace(id, replacement).replace(wordOf(id), replacement);
+    }
 }

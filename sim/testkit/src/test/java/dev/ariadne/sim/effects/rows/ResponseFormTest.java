@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.effects.rows.ResponseForm.Resemblance;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,6 +50,15 @@ class ResponseFormTest {
             """)
     void error_does_not_resemble_the_samples(String samples, String body) {
         assertThat(formOf(samples).compare(body)).isEqualTo(Resemblance.NONE);
+    }
+
+    @Test
+    void ignored_member_may_have_any_value() {
+        ResponseForm form = formOf("{\"rc\":0,\"node\":{\"name\":\"a\"}}");
+        form.ignore("/node");
+
+        assertThat(form.compare("{\"rc\":0,\"node\":{\"name\":\"b\"}}")).isEqualTo(Resemblance.FULL);
+        assertThat(form.compare("{\"rc\":9,\"node\":{\"name\":\"a\"}}")).isEqualTo(Resemblance.NONE);
     }
 
     @ParameterizedTest
