@@ -73,9 +73,11 @@ class FirstRunTest {
 
         private boolean countsCustomers;
         private boolean breaksAfterDuplicate;
+        private boolean losesStockAtRestart;
 
         void serve() throws Exception {
             boots++;
+            stock = losesStockAtRestart && boots > 1 ? 0 : stock;
             HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
             server.setExecutor(Executors.newFixedThreadPool(isFixed ? 1 : 4));
             server.createContext("/", exchange -> respond(exchange, 404, "no route. ".repeat(40) + "Try /charges."));
@@ -246,6 +248,14 @@ class FirstRunTest {
             run(sim, script.put("/chrages/{id}", "{}"));
         }
 
+        /** The first run passes, because it does not restart the shop. */
+        @SimTest(seeds = 30)
+        void sold_out_after_restart(Sim sim) {
+            shop.isFixed = true;
+            shop.losesStockAtRestart = true;
+            run(sim, script.put("/charges/{id}", "{}"));
+        }
+
         @SimTest(seeds = 30)
         void wrong_path_without_effects(Sim sim) {
             Machine server = start(sim);
@@ -342,6 +352,14 @@ class FirstRunTest {
     void failed_first_operation_ends_the_test_with_the_whole_response() {
         assertThat(SAMPLES.report("wrong_path", "shrink=0"))
                 .contains("because a request returned 404 without faults", "Try /charges.", "1 of 1 failed");
+    }
+
+    @Test
+    void setup_error_that_spares_the_first_run_ends_the_test_without_advice_about_a_fix() {
+        assertThat(SAMPLES.report("sold_out_after_restart", "shrink=0"))
+                .contains("although it succeeded at first", "2 of 2 failed")
+                .doesNotContain("sim.verify", "confirm a fix");
+        assertThat(takeConsole()).contains("The data is right after 32 races");
     }
 
     @Test

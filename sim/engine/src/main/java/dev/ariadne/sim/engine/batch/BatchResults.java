@@ -324,7 +324,10 @@ public final class BatchResults {
      * @param remarks stands between those two statements
      */
     public String frequency(Finding finding, String remarks) {
-        String advice = rateOf(finding).map(rate -> "; " + rate.advice()).orElse("");
+        String advice = rateOf(finding)
+                .filter(any -> !finding.first.isSetupError())
+                .map(rate -> "; " + rate.advice())
+                .orElse("");
         return failed(finding.seeds(), finding.runs()) + remarks + advice;
     }
 

@@ -301,7 +301,7 @@ public final class SeedBatch {
                         outcome().findings.otherThan(finding),
                         time.deadline.share(Math.max(1, 100 / undiagnosed)))
                 .withField("Seeds", outcome().frequency(finding, remarks));
-        if (!options.isCommandLine()) {
+        if (!options.isCommandLine() && !finding.first.isSetupError()) {
             long confirming = outcome()
                     .rateOf(finding)
                     .map(FailureRate::seedsToConfirmFix)

@@ -56,9 +56,11 @@ final class StopRule {
         runs++;
         hasOnlySetupFailures &= failure != null && failure.runs() == runs && failsInSetup(ended, failure);
         // The first run of a check of effects has already repeated its operation for a minute.
-        if (hasOnlySetupFailures
-                && !keepsGoing
-                && (runs == SETUP_FAILURES_MAX || (run.hasRacedRequests() && isMisuse(failure)))) {
+        boolean isClear =
+                hasOnlySetupFailures && (runs == SETUP_FAILURES_MAX || (run.hasRacedRequests() && isMisuse(failure)));
+        // A mistake in the test can spare some runs, such as those that never restart the service.
+        boolean repeatsMisuse = failure != null && isMisuse(failure) && failure.runs() >= SETUP_FAILURES_MAX;
+        if (!keepsGoing && (isClear || repeatsMisuse)) {
             failuresLeft = 0;
         }
         boolean repeats = failure != null && failure.runs() > 1;

@@ -92,6 +92,11 @@ public record Occurrence(
                 .toList();
     }
 
+    /** Returns whether Ariadne has rejected the test before any fault. Any run shows whether that is fixed. */
+    public boolean isSetupError() {
+        return !followsFault && FailureKind.isMisuse(failure);
+    }
+
     private static boolean followsFault(Sim run, Observation seen) {
         return seen.followsStall()
                 || !Switches.otherFaults(
