@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
+import com.google.common.xml.XmlEscapers;
 import com.google.gson.JsonElement;
 import dev.ariadne.sim.text.StrictJson;
 import java.net.URLEncoder;
@@ -13,8 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Fills the templates of a script, and escapes each saved value for its place. A placeholder without a value stays as it is.
@@ -29,6 +32,7 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern ILLEGAL_IN_HEADER = Pattern.compile("[^\\t\\x20-\\x7e\\x80-\\xff]+");
+    private static final Pattern XML_ELEMENTS = Pattern.compile("(?s)\\s*<\\p{L}.*(/|</[\\w:.-]+)>\\s*");
 
     static List<String> namesIn(String template) {
         return PLACEHOLDER
@@ -62,8 +66,21 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
         String type = Ascii.toLowerCase(contentType);
         if (type.contains("x-www-form-urlencoded") && template.contains("=")) {
             return fill(template, (offset, value) -> URLEncoder.encode(value, UTF_8));
+        } else if (type.contains("xml") && template.contains("<")) {
+            return fill(template, (offset, value) -> xmlValue(template.substring(0, offset), value));
         }
         return type.contains("json") && beginsLikeJson(template) ? json(template) : text(template);
+    }
+
+    /** Between two tags, a value that consists of elements itself is inserted unchanged. */
+    private static String xmlValue(String before, String value) {
+        if (before.lastIndexOf("<![CDATA[") > before.lastIndexOf("]]>")) {
+            return value.replace("]]>", "]]]]><![CDATA[>");
+        }
+        boolean isInTag = before.lastIndexOf('<') > before.lastIndexOf('>');
+        return !isInTag && XML_ELEMENTS.matcher(value).matches()
+                ? value
+                : XmlEscapers.xmlAttributeEscaper().escape(value);
     }
 
     /** Returns the value that a template denotes, or nothing if the template is plain text. */
@@ -73,10 +90,14 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
                 : StrictJson.parse(template).filter(any -> template.equals(template.strip()));
     }
 
-    /** Counts the occurrences of a text. If the text does not occur, the body may contain the saved values as JSON strings. */
+    /** Counts the occurrences of a text. If the text does not occur, the body may contain the saved values as JSON strings or as XML. */
     long count(String template, String body) {
-        long plain = count(template, text(template), body);
-        return plain > 0 ? plain : count(template, fill(template, (offset, value) -> StrictJson.escape(value)), body);
+        return Stream.<UnaryOperator<String>>of(
+                        value -> value, StrictJson::escape, XmlEscapers.xmlContentEscaper()::escape)
+                .map(escape -> count(template, fill(template, (offset, value) -> escape.apply(value)), body))
+                .filter(count -> count > 0)
+                .findFirst()
+                .orElse(0L);
     }
 
     /** A value at either end must not be part of a longer number, so that user-1 does not match user-10. */

@@ -27,6 +27,21 @@ class ScriptSyntaxTest {
     }
 
     @Test
+    void saved_value_is_escaped_for_xml_unless_it_consists_of_elements() {
+        Placeholders saved =
+                new Placeholders(Map.of(), Map.of("v", "A & \"B\" <UK>", "end", "]]>", "part", "<a>1</a>"));
+
+        assertThat(saved.body("<c n=\"{v}\">{v}</c>", "application/soap+xml; charset=utf-8"))
+                .isEqualTo("<c n=\"A &amp; &quot;B&quot; &lt;UK&gt;\">A &amp; &quot;B&quot; &lt;UK&gt;</c>");
+        assertThat(saved.body("<c><![CDATA[{v}{end}]]></c>", "text/xml"))
+                .isEqualTo("<c><![CDATA[A & \"B\" <UK>]]]]><![CDATA[>]]></c>");
+        assertThat(saved.body("<c n='{part}'>{part}</c>", "text/xml"))
+                .isEqualTo("<c n='&lt;a&gt;1&lt;/a&gt;'><a>1</a></c>");
+        assertThat(saved.body("{v}", "text/xml")).isEqualTo("A & \"B\" <UK>");
+        assertThat(saved.count("{v}", "<c>A &amp; \"B\" &lt;UK&gt;</c>")).isEqualTo(1);
+    }
+
+    @Test
     void saved_json_fragment_is_inserted_unchanged() {
         Placeholders saved =
                 new Placeholders(Map.of(), Map.of("object", "{\"a\":\"b\"}", "members", "\"c\":1,\"d\":2"));
