@@ -140,6 +140,19 @@ class HttpSessionTest {
     }
 
     @SimTest(seeds = 1)
+    void cookie_expires_by_the_simulated_clock(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().cookies(Cookies.SCOPED)
+                        .post("/set", "a=1,2; Max-Age=2")
+                        .get("/echo")
+                        .expect("cookie[a=1,2]")
+                        .get("/echo")
+                        .expect("cookie[]")
+                        .eventually());
+    }
+
+    @SimTest(seeds = 1)
     void cookie_header_adds_to_the_session_unless_it_is_empty(Sim sim) {
         assertAllSucceed(
                 sim,

@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload;
 import dev.ariadne.sim.check.OperationFailures;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.checks.Acknowledgements;
 import dev.ariadne.sim.workload.checks.Aftermath;
 import dev.ariadne.sim.workload.checks.CheckedLoad;
 import dev.ariadne.sim.workload.checks.ErrorRule;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import dev.ariadne.sim.workload.checks.Acknowledgements;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a workload to its load, its checks and its script. The load exists from the first start of the setup, which freezes the settings. */

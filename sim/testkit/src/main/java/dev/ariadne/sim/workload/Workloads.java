@@ -270,7 +270,8 @@ public final class Workloads {
         }
         List<Recovery> recoveries =
                 new ArrayList<>(loads.stream().map(Recovery::new).toList());
-        List<Runnable> tasks = current.stream().flatMap(WorkloadRun::beginRecovery).toList();
+        List<Runnable> tasks =
+                current.stream().flatMap(WorkloadRun::beginRecovery).toList();
         // A server that exits just after it has become ready would otherwise boot hundreds of times.
         harness.machines().forEach(machine -> Services.setRestartBackoff(machine, true));
         while (recoveries.stream().filter(Recovery::isDecided).count() < recoveries.size()) {

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import dev.ariadne.sim.effects.rows.Snapshot;
 import java.util.stream.Stream;
 
 /** Checks the effects of one workload in one run. */

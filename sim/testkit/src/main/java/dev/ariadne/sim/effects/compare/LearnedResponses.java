@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects.compare;
 
+import dev.ariadne.sim.effects.rows.KnownResponses;
 import dev.ariadne.sim.effects.rows.Request;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import dev.ariadne.sim.effects.rows.KnownResponses;
 import java.util.TreeSet;
 
 /** The part of {@link Learned} that concerns the client's view. Each {@link Trial} has its own responses. */

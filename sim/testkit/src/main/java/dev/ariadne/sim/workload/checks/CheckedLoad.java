@@ -24,6 +24,7 @@ import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.Phase;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Frames;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.io.IOException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

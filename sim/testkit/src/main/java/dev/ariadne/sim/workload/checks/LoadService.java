@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Lets the test's thread send the requests of a load, on that load's machine. */
@@ -63,7 +63,11 @@ final class LoadService implements Service {
      * @param restartable the servers that the test's faults can restart
      * @param completed receives the IDs of the operations whose requests were all acknowledged
      */
-    LoadService(Load load, Function<Acknowledgements, RequestSender> sender, List<Machine> restartable, Set<String> completed) {
+    LoadService(
+            Load load,
+            Function<Acknowledgements, RequestSender> sender,
+            List<Machine> restartable,
+            Set<String> completed) {
         this.load = load;
         this.sender = sender;
         this.completed = completed;

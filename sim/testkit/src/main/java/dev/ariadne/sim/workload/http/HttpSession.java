@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -92,7 +93,12 @@ final class HttpSession implements SessionValues {
     public Placeholders placeholders() {
         return SimThread.simulate(() -> {
             Map<String, String> builtIn = Map.of(
-                    Placeholders.ID, id, Placeholders.UUID, OperationIds.uuidOf(id), Placeholders.WORD, OperationIds.wordOf(id));
+                    Placeholders.ID,
+                    id,
+                    Placeholders.UUID,
+                    OperationIds.uuidOf(id),
+                    Placeholders.WORD,
+                    OperationIds.wordOf(id));
             return new Placeholders(
                     new TreeMap<>(Maps.filterKeys(builtIn, name -> !script.names.contains(name))), textsOf(visible()));
         });
@@ -108,11 +114,11 @@ final class HttpSession implements SessionValues {
     }
 
     boolean hasCookies() {
-        return hasOwnCookies() || !shared.cookies.all().isEmpty();
+        return hasOwnCookies() || !SimThread.simulate(shared.cookies::all).isEmpty();
     }
 
     boolean hasOwnCookies() {
-        return !cookies.all().isEmpty();
+        return !SimThread.simulate(cookies::all).isEmpty();
     }
 
     /** Returns a text that is equal for two sessions if they would send the same request. */
@@ -145,7 +151,8 @@ final class HttpSession implements SessionValues {
         for (int attempt = 1; ; attempt++) {
             int generation = shared.generation;
             if (loginGeneration != generation && !request.isShared) {
-                cookies.remove(shared.cookies.all()); // the login page may have begun an anonymous session
+                // The login page may have begun an anonymous session.
+                SimThread.simulate(() -> cookies.remove(shared.cookies.all()));
                 loginGeneration = generation;
             }
             Response response = transport.send(request, instance);
@@ -193,17 +200,21 @@ final class HttpSession implements SessionValues {
         return script.onInstance(uri, instance);
     }
 
-    List<String> cookiesFor(URI uri, Supplier<CookieMode> choice, boolean isTrusted) throws IOException {
-        CookieMode mode = hasCookies() ? choice.get() : CookieMode.NONE;
-        if (mode == CookieMode.ALL && !isTrusted) {
-            mode = CookieMode.SCOPED;
+    List<String> cookiesFor(URI uri, Supplier<CookieMode> choice, boolean isTrusted) {
+        CookieMode chosen = hasCookies() ? choice.get() : CookieMode.NONE;
+        CookieMode mode = chosen == CookieMode.ALL && !isTrusted ? CookieMode.SCOPED : chosen;
+        if (mode == CookieMode.NONE) {
+            return List.of();
         }
-        return CookieJar.merge(cookies.get(uri, mode), shared.cookies.get(uri, mode));
+        Instant now = Instant.now(); // the simulated time of this machine, because the hooks are enabled
+        return SimThread.simulate(
+                () -> CookieJar.merge(cookies.get(uri, mode, now), shared.cookies.get(uri, mode, now)));
     }
 
-    void keepCookies(URI scope, HttpHeaders headers) throws IOException {
+    void keepCookies(URI scope, HttpHeaders headers) {
         for (String header : headers.allValues("set-cookie")) {
-            cookies.put(scope, header);
+            Instant now = Instant.now();
+            SimThread.simulate(() -> cookies.put(scope, header, now));
         }
     }
 }

@@ -7,6 +7,8 @@ import dev.ariadne.sim.check.Direction;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.Evidence.Kind;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.checks.Acknowledgements;
+import dev.ariadne.sim.workload.checks.Acknowledgements.Verdict;
 import dev.ariadne.sim.workload.checks.RequestSender;
 import dev.ariadne.sim.workload.http.RunContext.Moment;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
@@ -20,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import dev.ariadne.sim.workload.checks.Acknowledgements;
-import dev.ariadne.sim.workload.checks.Acknowledgements.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,10 @@ import dev.ariadne.sim.effects.rows.Operation.Outcome;
 import dev.ariadne.sim.effects.rows.Orders;
 import dev.ariadne.sim.effects.rows.Request;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.checks.Acknowledgements;
+import dev.ariadne.sim.workload.checks.Acknowledgements.Verdict;
 import dev.ariadne.sim.workload.checks.RequestSender;
+import dev.ariadne.sim.workload.http.ScriptRunner.Judged;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,9 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import dev.ariadne.sim.workload.checks.Acknowledgements;
-import dev.ariadne.sim.workload.checks.Acknowledgements.Verdict;
-import dev.ariadne.sim.workload.http.ScriptRunner.Judged;
 import java.util.stream.Collectors;
 
 /** Sends the requests of a script one by one, for the check of effects. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload.http;
 
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.http.RunContext.Moment;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
 import dev.ariadne.sim.workload.http.SessionValues.Saved;
 import dev.ariadne.sim.workload.load.Load;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import dev.ariadne.sim.workload.http.RunContext.Moment;
 import org.jspecify.annotations.Nullable;
 
 /** The state that all operations of a script share. It sends the requests of {@code HttpScript.once} and {@code HttpScript.asLogin}. */
