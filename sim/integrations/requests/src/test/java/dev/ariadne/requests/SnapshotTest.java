@@ -8,6 +8,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.mysql.MySql;
 import dev.ariadne.sim.postgres.Postgres;
+import dev.ariadne.sim.thread.SimThread;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,7 @@ class SnapshotTest {
     class OnPostgres {
         @BeforeAll
         static void requireServer() {
-            require(Postgres.whyUnavailable());
+            require(SimThread.simulate(Postgres::whyUnavailable)); // a machine does not see the installed files
         }
 
         @OnMachine
