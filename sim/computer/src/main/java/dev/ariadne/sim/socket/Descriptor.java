@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 abstract class Descriptor {
     final WaitingThreads waiting = new WaitingThreads();
 
-    /** The epoll sets that contain this descriptor. */
-    final List<Watcher> watchers = new ArrayList<>(1);
+    /** The memberships of this descriptor in epoll sets. */
+    final List<Watcher.Watched> watchers = new ArrayList<>(1);
 
     final PollingLoop polling = new PollingLoop();
 
@@ -82,10 +82,18 @@ abstract class Descriptor {
 
     /** Signals that further operations may have become ready. */
     final void changed() {
+        touch();
         waiting.wakeAll();
         onChange.run();
         for (int i = 0; i < watchers.size(); i++) {
-            watchers.get(i).changed();
+            watchers.get(i).watcher().changed();
+        }
+    }
+
+    /** Makes the epoll sets examine this descriptor again, without waking their threads. */
+    final void touch() {
+        for (int i = 0; i < watchers.size(); i++) {
+            watchers.get(i).mayBeReady();
         }
     }
 }

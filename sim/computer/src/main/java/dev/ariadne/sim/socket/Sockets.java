@@ -119,6 +119,7 @@ public final class Sockets extends NetCalls {
             throw thread().refuse("an operation on something that was opened outside of the simulation");
         }
         verify(found != null, "descriptor %s is not open", number);
+        found.touch(); // a call such as connect changes the readiness of its own descriptor without a signal
         return found;
     }
 
@@ -468,7 +469,7 @@ public final class Sockets extends NetCalls {
     public void close(int descriptor) {
         Descriptor closed = find(descriptor);
         open.remove(descriptor);
-        List.copyOf(closed.watchers).forEach(watcher -> watcher.forget(descriptor));
+        List.copyOf(closed.watchers).forEach(watched -> watched.watcher().forget(descriptor));
         closed.close();
         closed.release();
         long until = until(closed.lingerMillis());

@@ -2,7 +2,7 @@ package dev.ariadne.sim.socket;
 
 import dev.ariadne.sim.hook.NetCalls;
 import java.util.Arrays;
-import java.util.Map;
+import java.util.Iterator;
 import java.util.TreeMap;
 
 /** A level-triggered epoll set: it reports a descriptor for as long as that descriptor is ready. */
@@ -17,21 +17,40 @@ final class Watcher extends Descriptor {
 
     private final TreeMap<Integer, Watched> all = new TreeMap<>();
 
+    /** The members that may be ready. Any other member was not ready when it was last examined, and has not changed since then. */
+    private final TreeMap<Integer, Watched> candidates = new TreeMap<>();
+
     /** The number of transfers that the process had made when it last waited on this set. */
     long transfersSeen;
 
     /** The number of consecutive selections that returned at once, although no socket or pipe was ready. */
     int idleSelections;
 
-    private static final class Watched {
-        final Descriptor descriptor;
-        int bits;
+    /** The membership of one descriptor in this set. */
+    final class Watched {
+        private final int number;
+        private final Descriptor descriptor;
+        private int bits;
+        private boolean isCandidate;
 
-        Watched(Descriptor descriptor) {
+        private Watched(int number, Descriptor descriptor) {
+            this.number = number;
             this.descriptor = descriptor;
         }
 
-        int ready() {
+        Watcher watcher() {
+            return Watcher.this;
+        }
+
+        void mayBeReady() {
+            if (!isCandidate) {
+                isCandidate = true;
+                candidates.put(number, this);
+            }
+            touch();
+        }
+
+        private int ready() {
             return bits == 0 ? 0 : descriptor.readyNow() & (bits | NetCalls.ERROR | NetCalls.HANG_UP);
         }
     }
@@ -46,11 +65,12 @@ final class Watcher extends Descriptor {
             return 0;
         }
         if (there == null) {
-            there = new Watched(descriptor);
+            there = new Watched(number, descriptor);
             all.put(number, there);
-            descriptor.watchers.add(this);
+            descriptor.watchers.add(there);
         }
         there.bits = bits;
+        there.mayBeReady();
         if (there.ready() != 0) {
             changed();
         }
@@ -61,7 +81,8 @@ final class Watcher extends Descriptor {
     void forget(int number) {
         Watched there = all.remove(number);
         if (there != null) {
-            there.descriptor.watchers.remove(this);
+            candidates.remove(number);
+            there.descriptor.watchers.remove(there);
         }
     }
 
@@ -69,12 +90,15 @@ final class Watcher extends Descriptor {
     int[] collect(int most) {
         int[] found = NONE;
         int length = 0;
-        for (Map.Entry<Integer, Watched> entry : all.entrySet()) {
-            Watched watched = entry.getValue();
+        for (Iterator<Watched> each = candidates.values().iterator(); each.hasNext() && length < 2 * most; ) {
+            Watched watched = each.next();
             int ready = watched.ready();
-            if (ready != 0 && length < 2 * most) {
+            if (ready == 0) {
+                watched.isCandidate = false;
+                each.remove();
+            } else {
                 found = length < found.length ? found : Arrays.copyOf(found, 2 * length + 2);
-                found[length++] = entry.getKey();
+                found[length++] = watched.number;
                 found[length++] = ready;
                 watched.bits = (watched.bits & NetCalls.ONCE) == 0 ? watched.bits : 0;
             }
@@ -90,7 +114,7 @@ final class Watcher extends Descriptor {
 
     @Override
     int ready() {
-        for (Watched watched : all.values()) {
+        for (Watched watched : candidates.values()) {
             if (watched.ready() != 0) {
                 return NetCalls.IN;
             }
@@ -100,7 +124,8 @@ final class Watcher extends Descriptor {
 
     @Override
     void close() {
-        all.values().forEach(watched -> watched.descriptor.watchers.remove(this));
+        all.values().forEach(watched -> watched.descriptor.watchers.remove(watched));
         all.clear();
+        candidates.clear();
     }
 }
