@@ -12,7 +12,7 @@ set "options=-XX:+UseParallelGC"
 rem A node must not pause for a full collection.
 if "%~1"=="node" set "options=-XX:+UseG1GC --enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=disabled"
 rem These commands end before the optimizing compiler would pay off.
-for %%c in (power-loss tour) do if "%~1"=="%%c" set "options=%options% -XX:TieredStopAtLevel=1"
+for %%c in (power-loss replay tour) do if "%~1"=="%%c" set "options=%options% -XX:TieredStopAtLevel=1"
 "%java%" -XX:TieredStopAtLevel=1 "%~dp0scenarios\src\launcher\BuildIfStale.java" "%~dp0."
 if errorlevel 1 exit /b 2
 "%java%" %options% "-Dariadne.command=%~0" "@%~dp0scenarios\lab\target\ariadne.arguments" dev.ariadne.scenarios.cli.Main %*

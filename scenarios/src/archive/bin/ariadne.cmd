@@ -12,6 +12,6 @@ set "options=-XX:+UseParallelGC"
 rem A node must not pause for a full collection.
 if "%~1"=="node" set "options=-XX:+UseG1GC --enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=disabled"
 rem These commands end before the optimizing compiler would pay off.
-for %%c in (power-loss tour) do if "%~1"=="%%c" set "options=%options% -XX:TieredStopAtLevel=1"
+for %%c in (power-loss replay tour) do if "%~1"=="%%c" set "options=%options% -XX:TieredStopAtLevel=1"
 "%java%" %options% "-Dariadne.command=%~0" -cp "%~dp0..\lib\*" dev.ariadne.scenarios.cli.Main %*
 exit /b %errorlevel%
