@@ -8,7 +8,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.mysql.MySql;
 import dev.ariadne.sim.postgres.Postgres;
-import dev.ariadne.sim.thread.SimThread;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +114,7 @@ class SnapshotTest {
     class OnPostgres {
         @BeforeAll
         static void requireServer() {
-            require(SimThread.simulate(Postgres::whyUnavailable)); // a machine does not see the installed files
+            require(Postgres.whyUnavailable());
         }
 
         @OnMachine

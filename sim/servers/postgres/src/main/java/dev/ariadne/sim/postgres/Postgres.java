@@ -2,6 +2,7 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.linux.RealWorld;
 import dev.ariadne.sim.linux.server.Console;
 import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.linux.server.Rows;
@@ -106,6 +107,10 @@ public final class Postgres {
 
     /** Returns a sentence that says what to install, or nothing if this computer can run PostgreSQL in a simulation. */
     public static Optional<String> whyUnavailable() {
+        return RealWorld.call(Postgres::findObstacle);
+    }
+
+    private static Optional<String> findObstacle() {
         try {
             Installation installation = Installation.find();
             if (Fallback.isUsed()) {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.redis;
 
 import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.linux.RealWorld;
 import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
@@ -92,6 +93,10 @@ public final class Redis {
 
     /** Returns a sentence that says what to install, or nothing if this computer can run Redis or Valkey in a simulation. */
     public static Optional<String> whyUnavailable() {
+        return RealWorld.call(Redis::findObstacle);
+    }
+
+    private static Optional<String> findObstacle() {
         try {
             ServerProgram.find();
             if (Fallback.isUsed()) {
