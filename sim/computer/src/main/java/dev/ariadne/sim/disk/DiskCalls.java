@@ -34,6 +34,7 @@ final class DiskCalls {
     final DirectoryTree names;
 
     final Watches watches = new Watches();
+    final HeapGuard heap = new HeapGuard(this);
     final Transfers transfers;
 
     private DiskRules rules = DiskRules.BARE;
@@ -134,6 +135,14 @@ final class DiskCalls {
     /** Kills the process and empties the medium. */
     void erase() {
         crash(world.now(), Crash.PROCESS_KILL, Survival.worst());
+        names.clear();
+        use(model);
+    }
+
+    /** Unlike {@link #erase}, this method allocates no copies of the data. */
+    void discardFiles() {
+        names.byPath(false).values().forEach(SimFile::discard);
+        unsettled.values().forEach(SimFile::discard);
         names.clear();
         use(model);
     }

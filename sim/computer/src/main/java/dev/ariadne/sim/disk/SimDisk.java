@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -82,6 +83,18 @@ public final class SimDisk implements Disk {
     @Internal
     public DiskModel model() {
         return calls.model();
+    }
+
+    /** Sets the listener that receives a description of the files if they are about to exhaust the JVM's heap. */
+    @Internal
+    public void onFullHeap(Consumer<String> listener) {
+        calls.heap.listener = listener;
+    }
+
+    /** Frees the memory of all files, for a run that has failed. Unlike {@link #wipe}, this method keeps no record of the lost data. */
+    @Internal
+    public void discardFiles() {
+        calls.discardFiles();
     }
 
     /** Sets the clock that provides file times. Without a clock, all file times are zero. */
@@ -372,7 +385,7 @@ public final class SimDisk implements Disk {
         for (var entry : names.byPath(false).entrySet()) {
             SimFile file = entry.getValue();
             digest = Mixer.fold(digest, Mixer.hash(entry.getKey()));
-            digest = Mixer.fold(digest, file.visible().hash(file.size()));
+            digest = Mixer.fold(digest, file.hash());
         }
         return digest;
     }

@@ -54,6 +54,11 @@ final class SimFile extends Node {
     @Nullable
     SharedMemory memory;
 
+    private @Nullable Hashed hashed;
+
+    /** Contents whose hash is known. Comparing them is much cheaper than hashing, because a copy shares its unchanged chunks. */
+    private record Hashed(SparseBytes contents, long size, long hash) {}
+
     SimFile(long id) {
         super(id);
     }
@@ -120,6 +125,16 @@ final class SimFile extends Node {
 
     SparseBytes visible() {
         return visible;
+    }
+
+    /** Returns the hash of the visible data. */
+    long hash() {
+        if (hashed != null && hashed.size == size && hashed.contents.hasSameChunksAs(visible)) {
+            return hashed.hash;
+        }
+        long hash = visible.hash(size);
+        hashed = size > PAGE ? new Hashed(visible.copy(), size, hash) : null;
+        return hash;
     }
 
     void write(long start, long end, long offset, byte[] bytes) {
@@ -399,6 +414,14 @@ final class SimFile extends Node {
         certainSize = length;
         visible = certain.copy();
         size = length;
+    }
+
+    /** Drops all data, including the changes. */
+    void discard() {
+        newChanges = 0;
+        hashed = null;
+        memory = null;
+        recover(new SparseBytes(), 0);
     }
 
     private void makeCertain(Change.OfFile change, long from, long to) {

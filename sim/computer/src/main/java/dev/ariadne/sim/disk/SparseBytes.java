@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -236,6 +237,14 @@ final class SparseBytes {
             hash = Mixer.fold(Mixer.fold(hash, entry.getKey()), Mixer.hash(entry.getValue()));
         }
         return Mixer.mix(hash);
+    }
+
+    /** Returns whether both arrays have equal chunks, and therefore equal hashes. */
+    boolean hasSameChunksAs(SparseBytes other) {
+        return far.isEmpty()
+                && other.far.isEmpty()
+                && IntStream.range(0, Math.max(chunks.length, other.chunks.length))
+                        .allMatch(index -> Arrays.equals(chunk(index), other.chunk(index)));
     }
 
     private void growTo(int index) {

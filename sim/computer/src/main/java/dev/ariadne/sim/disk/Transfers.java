@@ -77,6 +77,7 @@ final class Transfers {
         file.write(start, end, position, count == asked ? bytes : Arrays.copyOf(bytes, count));
         calls.changed(file, end);
         calls.watches.modified(file);
+        calls.heap.afterWrite(count);
         from.position(from.position() + count);
         if (torn) {
             throw new IOException("write to " + name + " failed after " + count + " bytes (injected)");

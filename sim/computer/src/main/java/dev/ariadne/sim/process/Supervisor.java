@@ -73,7 +73,15 @@ public final class Supervisor {
         checkArgument(processes.putIfAbsent(id, process) == null, "there is a process %s already", id);
         process.clock.skip(0, world.draws("clock.origin", id).nextLong(1_000_000_000_000L));
         process.wallClockAhead = dateAhead;
+        process.disk().onFullHeap(files -> world.schedule(world.now(), () -> abandon(process, files)));
         return process;
+    }
+
+    /** The report of the run needs the memory of the disk. */
+    private void abandon(SimProcess process, String files) {
+        listener.exceedsHeap(process, files);
+        process.disk().discardFiles();
+        crash(process.id(), Crash.PROCESS_KILL);
     }
 
     public SimProcess process(int id) {

@@ -18,6 +18,11 @@ public interface SupervisorListener {
     /** Called when an incarnation threw an uncaught exception. The process is down. */
     default void failed(SimProcess process, Throwable cause) {}
 
+    /** Called when the disk of a process is about to exhaust the JVM's heap. The process is then killed and loses its files, so the run must fail. */
+    default void exceedsHeap(SimProcess process, String files) {
+        throw new IllegalStateException("process " + process.id() + ": " + files);
+    }
+
     /** Called when the nemesis crashed an incarnation. The process is down. */
     default void crashed(SimProcess process, Crash crash) {}
 }

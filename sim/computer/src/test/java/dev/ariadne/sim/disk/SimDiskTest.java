@@ -56,6 +56,19 @@ class SimDiskTest {
     }
 
     @Test
+    void digest_follows_each_change_of_a_large_file() throws IOException {
+        DiskFile file = rig.file("f", filled(20_000, 'x'));
+        long original = disk.digest();
+
+        file.write(9_000, ByteBuffer.wrap(ascii("y")));
+        assertThat(disk.digest()).isNotEqualTo(original);
+        file.write(9_000, ByteBuffer.wrap(ascii("x")));
+        assertThat(disk.digest()).isEqualTo(original);
+        file.truncate(20_001);
+        assertThat(disk.digest()).isNotEqualTo(original);
+    }
+
+    @Test
     void a_read_stops_at_the_end_of_the_file() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         ByteBuffer into = ByteBuffer.allocate(5);

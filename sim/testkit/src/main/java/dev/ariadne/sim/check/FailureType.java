@@ -18,6 +18,8 @@ public enum FailureType {
     /** The program made a call that is not simulated. */
     ESCAPE("WayOut"),
     NOT_SIMULATED("Not simulated"),
+    /** The simulated disks have nearly filled the JVM's heap. The moment depends on the JVM, and not only on the seed. */
+    FULL_HEAP("Heap too small"),
     SERVER_UNAVAILABLE("Server unavailable"),
     SERVER_STUCK("Server stuck"),
     SERVER_FAILED("Server failed"),
@@ -41,7 +43,7 @@ public enum FailureType {
     /** Returns whether the simulator lacks something that the run needs, so that the run says nothing about the program. */
     public boolean isLimitOfSimulator() {
         return switch (this) {
-            case ESCAPE, NOT_SIMULATED, SERVER_UNAVAILABLE, SERVER_STUCK, SERVER_FAILED -> true;
+            case ESCAPE, NOT_SIMULATED, FULL_HEAP, SERVER_UNAVAILABLE, SERVER_STUCK, SERVER_FAILED -> true;
             default -> false;
         };
     }

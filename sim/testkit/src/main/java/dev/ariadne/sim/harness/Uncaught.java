@@ -8,6 +8,7 @@ import dev.ariadne.sim.machine.MachineFailure;
 import dev.ariadne.sim.machine.WayOutError;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.SupervisorListener;
+import dev.ariadne.sim.thread.ThreadOwner;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -43,6 +44,14 @@ final class Uncaught implements SupervisorListener {
                     Innermost.behind("process " + process.id() + " failed to boot: " + cause, cause),
                     cause);
         }
+    }
+
+    @Override
+    public void exceedsHeap(SimProcess process, String files) {
+        String name = process.booted() instanceof ThreadOwner machine ? machine.name() : "process " + process.id();
+        String detail = name + ": " + files
+                + " Simulated disks are kept in the heap, so raise -Xmx, lower -Dsim.threads, or write less data.";
+        checks.violated(FailureType.FULL_HEAP.label, detail, new AssertionError(detail));
     }
 
     @Override

@@ -209,7 +209,8 @@ public sealed interface RunResult {
 
     /** Returns whether both runs had the same events and failed in the same way, if they failed. */
     default boolean isSameRun(RunResult other) {
-        return trace().hash() == other.trace().hash() && Objects.equals(kind(), other.kind());
+        boolean hasArbitraryEnd = failure() != null && FailureType.of(violation()) == FailureType.FULL_HEAP;
+        return (hasArbitraryEnd || trace().hash() == other.trace().hash()) && Objects.equals(kind(), other.kind());
     }
 
     default Fingerprint fingerprint() {
