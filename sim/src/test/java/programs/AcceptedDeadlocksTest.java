@@ -56,6 +56,7 @@ class AcceptedDeadlocksTest {
                 "interruptible",
                 "blockedServer",
                 "timeout",
+                "assertionAfterTimeout",
                 "await"
             })
     void old_entry_still_accepts_its_bug(String test) throws IOException {
@@ -64,17 +65,27 @@ class AcceptedDeadlocksTest {
     }
 
     @Test
-    void entry_of_a_symptom_is_replaced_and_keeps_its_comment() throws IOException {
-        String old = entriesOf("upgrade").get(0);
+    void accepting_again_keeps_the_entry_of_a_symptom() throws IOException {
+        List<String> old = entriesOf("upgrade");
 
         assertThat(job("upgrade", "accept=true")).isEmpty();
 
-        assertThat(entriesOf("upgrade"))
-                .singleElement()
-                .isNotEqualTo(old)
-                .asString()
-                .endsWith(old.substring(old.indexOf('#')));
-        assertThat(job("upgrade")).isEmpty();
+        assertThat(entriesOf("upgrade")).isEqualTo(old);
+    }
+
+    @Test
+    void accepted_wait_does_not_hide_a_cycle_of_monitors_and_locks() throws IOException {
+        Files.writeString(file, entriesOf("upgrade").get(0).replace("Hangs.upgrade", "Hangs.locks"));
+
+        assertThat(job("locks")).singleElement().asString().contains("Deadlock at ");
+    }
+
+    @Test
+    void accepted_cycle_does_not_hide_an_assertion() throws IOException {
+        Files.writeString(
+                file, entriesOf("interruptible").get(0).replace("Hangs.interruptible", "Hangs.assertionDuringCycle"));
+
+        assertThat(job("assertionDuringCycle")).singleElement().asString().contains("expected: <1>");
     }
 
     @Test

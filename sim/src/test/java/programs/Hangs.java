@@ -1,6 +1,7 @@
 package programs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.harness.Sim;
@@ -69,6 +70,28 @@ class Hangs {
     void await(Sim sim) {
         Machine app = sim.server("app", Cycles.class, "read lock");
         sim.await("the monitor is free", Duration.ofSeconds(5), () -> app.log().contains("entered"));
+    }
+
+    @SimTest(seeds = 1)
+    void assertionAfterTimeout(Sim sim) {
+        sim.client("app", client -> {
+            Thread last = new Cycles().start("read lock");
+            last.join(5_000);
+            assertFalse(last.isAlive());
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 1)
+    void locks(Sim sim) {
+        joinInClient(sim, "write lock");
+    }
+
+    @SimTest(seeds = 1)
+    void assertionDuringCycle(Sim sim) {
+        sim.server("app", Cycles.class, "interruptible");
+        sim.runFor(Duration.ofSeconds(5));
+        assertEquals(1, sim.seed() + 1);
     }
 
     @SimTest(seeds = 1)

@@ -383,6 +383,9 @@ final class MachineProcess extends JdkState implements Booted {
             return false;
         }
         if (listener.threadDied(thread, thrown, thread == main, body.failsRun(thrown, thread == main))) {
+            if (thread.hasLastWaitExpired()) {
+                machine.machines().thrownAfterTimeout.add(thrown);
+            }
             failures.uncaught(thread, thrown);
             return false;
         }
@@ -422,18 +425,22 @@ final class MachineProcess extends JdkState implements Booted {
 
     @Override
     public void deadlock(WaitCycle cycle) {
-        if (machine.machines().reportsCycles) {
+        if (isReported(cycle)) {
             failures.deadlock(cycle);
         }
     }
 
     /** Returns a cycle of waits that an interrupt could still end, in which every thread has waited for at least the given time. */
     Optional<WaitCycle> cycle(Duration age) {
-        return isOver || !machine.machines().reportsCycles ? Optional.empty() : WaitCycle.in(threads, age);
+        return isOver ? Optional.empty() : WaitCycle.in(threads, age).filter(this::isReported);
+    }
+
+    private boolean isReported(WaitCycle cycle) {
+        return machine.machines().reportsAllCycles || cycle.hasOnlyOwnedLocks();
     }
 
     Optional<DeadlockError> cycleOfLocks() {
-        return cycle(Duration.ZERO).filter(WaitCycle::hasOnlyHeldLocks).map(failures::describe);
+        return cycle(Duration.ZERO).filter(WaitCycle::hasOnlyOwnedLocks).map(failures::describe);
     }
 
     /** Keeps the process from halting if it has a cycle of waits, and returns whether it has one. */

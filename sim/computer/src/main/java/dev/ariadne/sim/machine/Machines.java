@@ -17,6 +17,8 @@ import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -47,7 +49,9 @@ public final class Machines {
 
     final RecordedOperations recorded = new RecordedOperations();
 
-    boolean reportsCycles = true;
+    boolean reportsAllCycles = true;
+
+    final List<Throwable> thrownAfterTimeout = new ArrayList<>();
 
     private @Nullable MachineListener listener;
     private boolean interleavesFields;
@@ -144,9 +148,14 @@ public final class Machines {
         return !lastProcesses().filter(MachineProcess::keepIfInCycle).toList().isEmpty();
     }
 
-    /** Lets threads that wait for each other in a cycle do so without a failure. */
-    public void ignoreCycles() {
-        reportsCycles = false;
+    /** Ignores every cycle of waits that has more than monitors and exclusively owned locks. */
+    public void reportOnlyCyclesOfLocks() {
+        reportsAllCycles = false;
+    }
+
+    /** Returns whether an exception has ended a thread whose last wait for another thread had expired. */
+    public boolean followsTimeout(Throwable thrown) {
+        return thrownAfterTimeout.contains(thrown);
     }
 
     /** Returns a current cycle of locks, even if an interrupt could still end it. This method does not affect the run. */

@@ -68,9 +68,9 @@ public final class WaitCycle {
         return Optional.empty();
     }
 
-    /** Returns whether each thread waits for a monitor or a lock that the next one holds. */
-    public boolean hasOnlyHeldLocks() {
-        return waits.stream().allMatch(Dependency::isHeld);
+    /** Returns whether each thread is acquiring a monitor or a lock that the next one owns exclusively. Version 0.7.0 reported only such cycles. */
+    public boolean hasOnlyOwnedLocks() {
+        return waits.stream().allMatch(Dependency::isOnOwner);
     }
 
     public List<SimThread> threads() {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** Links a run that has ended at a deadlock with a repetition that ignores all cycles of waits, and therefore shows the symptoms of that deadlock. */
+/** Links a run that has ended at a deadlock with a repetition that ignores the cycles that version 0.7.0 did not see, and therefore shows the symptoms of that deadlock. */
 @Internal
 public final class PastDeadlock {
     private static final Set<String> OF_WAITS = Set.of(
@@ -38,7 +38,7 @@ public final class PastDeadlock {
 
     void applyTo(Machines machines) {
         if (ignoresCycles) {
-            machines.ignoreCycles();
+            machines.reportOnlyCyclesOfLocks();
         }
     }
 
@@ -47,8 +47,10 @@ public final class PastDeadlock {
     }
 
     /** Returns whether a failure says that a wait has not ended. Any other failure, such as a wrong value, may be unrelated to a deadlock. */
-    public static boolean isSymptom(Observation seen) {
+    public static boolean isSymptom(Sim run, Observation seen) {
+        Machines machines = run.simulator.machines;
         return OF_WAITS.contains(seen.violation().check())
+                || (machines != null && machines.followsTimeout(seen.where()))
                 || Failures.chain(seen.where()).stream().anyMatch(PastDeadlock::isOfWait);
     }
 

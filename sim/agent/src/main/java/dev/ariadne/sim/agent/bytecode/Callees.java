@@ -2,6 +2,7 @@ package dev.ariadne.sim.agent.bytecode;
 
 import dev.ariadne.sim.agent.bytecode.MethodCode.Instruction;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +22,9 @@ public final class Callees {
     private static final Set<String> VALUE_TYPES =
             Set.of("java/lang/Boolean", "java/lang/Integer", "java/lang/Long", "java/lang/String", "java/util/Objects");
 
+    private static final List<String> CALLBACK_TYPES =
+            List.of("java/lang/Runnable", "java/util/concurrent/Callable", "java/util/function/");
+
     /** @param method the name and descriptor */
     public record Call(String owner, String method) {}
 
@@ -36,8 +40,7 @@ public final class Callees {
         if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
             return "[" + (opcode - Opcodes.IALOAD);
         }
-        // JaCoCo's probes store into an array of Booleans in every loop.
-        boolean stores = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && opcode != Opcodes.BASTORE;
+        boolean stores = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
         return stores ? "[" + (opcode - Opcodes.IASTORE) : null;
     }
 
@@ -55,8 +58,16 @@ public final class Callees {
     static final class Effects {
         final Set<String> read = new HashSet<>();
         final Set<String> written = new HashSet<>();
+
+        /** Whether a call reaches a lambda or an abstract method, which may write any variable. */
+        private boolean callsBack;
+
         private int decisions;
         private boolean isOpaque;
+
+        boolean mayWriteAnyOf(Set<Object> variables) {
+            return callsBack || !Collections.disjoint(variables, written);
+        }
 
         boolean isGetter() {
             return !isOpaque && decisions <= 1 && written.isEmpty();
@@ -72,6 +83,7 @@ public final class Callees {
             MethodCode code = count < METHODS_MAX ? methods.apply(call) : null;
             if (code == null || code.instructions.isEmpty()) {
                 effects.isOpaque |= !VALUE_TYPES.contains(call.owner);
+                effects.callsBack |= code != null || CALLBACK_TYPES.stream().anyMatch(call.owner::startsWith);
                 continue;
             }
             for (Instruction each : code.instructions) {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.agent.bytecode;
 
 import dev.ariadne.sim.agent.bytecode.Callees.Call;
+import dev.ariadne.sim.library.JacocoProbes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -39,6 +41,9 @@ final class FlagLoops extends MethodVisitor {
 
     /** Whether the next assignment may be a part of a condition. A compiler copies the value of such an assignment. */
     private boolean isInExpression;
+
+    /** Whether the method has JaCoCo's probes, which store into an array of Booleans in every loop. */
+    private boolean hasProbes;
 
     private final Callees callees;
 
@@ -98,9 +103,8 @@ final class FlagLoops extends MethodVisitor {
         }
         return !read.isEmpty()
                 && written.stream()
-                        .anyMatch(each -> each instanceof Call call
-                                ? !Collections.disjoint(read, callees.of(call).written)
-                                : read.contains(each));
+                        .anyMatch(each ->
+                                each instanceof Call call ? callees.of(call).mayWriteAnyOf(read) : read.contains(each));
     }
 
     private static boolean leavesMethod(int opcode) {
@@ -146,6 +150,8 @@ final class FlagLoops extends MethodVisitor {
             loaded.clear();
         } else if (opcode == Opcodes.POP || opcode == Opcodes.POP2) {
             loaded.clear();
+        } else if (hasProbes && opcode == Opcodes.BASTORE) {
+            loaded.clear();
         } else if (element != null && Callees.isStore(opcode)) {
             write(opcode, element);
         } else if (element != null) {
@@ -156,6 +162,7 @@ final class FlagLoops extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
+        hasProbes |= JacocoProbes.isAdded(name);
         Call call = new Call(type, name + descriptor);
         steps.add(new Step(opcode, null, Set.of(), call));
         if (!descriptor.endsWith(")V")) {
@@ -163,6 +170,11 @@ final class FlagLoops extends MethodVisitor {
         } else if (!name.equals("<init>")) {
             loaded.clear();
         }
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+        hasProbes |= value instanceof ConstantDynamic constant && JacocoProbes.isAdded(constant.getName());
     }
 
     @Override

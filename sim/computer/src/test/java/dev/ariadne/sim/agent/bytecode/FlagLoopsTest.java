@@ -94,6 +94,18 @@ class FlagLoopsTest {
             }
         }
 
+        void changesItsBoolean(boolean[] isDone) {
+            while (!isDone[0]) {
+                isDone[0] = count++ > 70_000;
+            }
+        }
+
+        void runsTask(Runnable task) {
+            while (!stop) {
+                task.run();
+            }
+        }
+
         void drainsQueue(Queue<?> queue) {
             while (!queue.isEmpty()) {
                 queue.remove();
@@ -133,7 +145,7 @@ class FlagLoopsTest {
         Map<String, Loops> loops =
                 Loops.ofFile(file, new Callees(call -> MethodCode.of(file).get(call.method())));
 
-        assertThat(loops).hasSize(16);
+        assertThat(loops).hasSize(18);
         assertThat(Maps.filterValues(loops, each -> !each.onFlags().isEmpty()))
                 .containsOnlyKeys(
                         "waitsWithEmptyBody()V",

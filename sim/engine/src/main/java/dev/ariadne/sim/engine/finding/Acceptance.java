@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ public final class Acceptance {
     private final @Nullable FindingId replayed;
 
     private final List<AcceptedFinding> entries = new ArrayList<>();
+
+    /** The entries that have named another {@linkplain Occurrence#otherForms form} of an occurrence. */
+    private final Set<AcceptedFinding> ofOtherForms = ConcurrentHashMap.newKeySet();
 
     /** Each factory also makes the runs of the runner continue past the accepted findings.  */
     public static Acceptance ofSearch(Runner runner, Options options) {
@@ -93,7 +97,21 @@ public final class Acceptance {
 
     /** Returns the entries that name an occurrence, the most precise first. */
     Stream<AcceptedFinding> entriesFor(Occurrence occurrence) {
-        return acceptableForms(occurrence).flatMap(this::entriesOfForm);
+        List<AcceptedFinding> all =
+                acceptableForms(occurrence).flatMap(this::entriesOfForm).toList();
+        all.stream()
+                .filter(entry -> entriesOfForm(occurrence).noneMatch(entry::equals))
+                .forEach(ofOtherForms::add);
+        return all.stream();
+    }
+
+    private boolean isAcceptedOnlyInOtherForm(Occurrence occurrence) {
+        return entriesOfForm(occurrence).findAny().isEmpty() && isAcceptedByEntry(occurrence);
+    }
+
+    private boolean isAcceptedByEntry(Occurrence occurrence) {
+        return acceptableForms(occurrence)
+                .anyMatch(form -> decide(entriesOfForm(form), form.followsFault(), /* acceptsAll= */ false));
     }
 
     /** The plan and an entry may name one finding with the IDs of different versions. */
@@ -160,11 +178,7 @@ public final class Acceptance {
     }
 
     public boolean accepts(Occurrence occurrence) {
-        return isPossible(occurrence)
-                && (acceptsAll
-                        || acceptableForms(occurrence)
-                                .anyMatch(form ->
-                                        decide(entriesOfForm(form), form.followsFault(), /* acceptsAll= */ false)));
+        return isPossible(occurrence) && (acceptsAll || isAcceptedByEntry(occurrence));
     }
 
     /** Returns whether a run has reached the end of the test, or a finding that may end every run. */
@@ -202,13 +216,18 @@ public final class Acceptance {
      * @param named the entries that have named each finding
      * @return the lines for the summary
      */
-    List<String> save(List<Finding> accepted, SetMultimap<FindingId, AcceptedFinding> named) {
+    List<String> save(List<Finding> all, SetMultimap<FindingId, AcceptedFinding> named) {
+        // The entry of another form may have further causes, so it stays as it is.
+        List<Finding> accepted = all.stream()
+                .filter(each -> !isAcceptedOnlyInOtherForm(each.first))
+                .toList();
         if (!acceptsAll || accepted.isEmpty()) {
             return List.of();
         }
         Set<AcceptedFinding> imprecise = accepted.stream()
                 .flatMap(each -> named.get(each.id).stream())
                 .filter(entry -> entry.isImprecise() || accepted.stream().noneMatch(each -> entry.names(each.id)))
+                .filter(entry -> !ofOtherForms.contains(entry))
                 .collect(ImmutableSet.toImmutableSet());
         AcceptedFile.update(top, file -> {
             for (Finding each : accepted) {

@@ -74,7 +74,7 @@ public record Occurrence(
         boolean followsFault = followsFault(run, seen);
         List<Occurrence> otherForms = new ArrayList<>();
         Throwable cycle = seen.openCycle();
-        if (cycle != null) {
+        if (cycle != null && PastDeadlock.isSymptom(run, seen)) {
             Violation deadlock =
                     new Violation(FailureType.DEADLOCK.label, seen.violation().at(), "");
             otherForms.addAll(of(new SeedFailure(run.seed(), "", deadlock, cycle), endsRun, followsFault, List.of()));
@@ -87,7 +87,8 @@ public record Occurrence(
 
     private static List<Occurrence> symptomsIn(Sim repetition, Observation deadlock) {
         return Simulator.of(repetition).alarms().observations().stream()
-                .filter(each -> each.violation().at() >= deadlock.violation().at() && PastDeadlock.isSymptom(each))
+                .filter(each ->
+                        each.violation().at() >= deadlock.violation().at() && PastDeadlock.isSymptom(repetition, each))
                 .flatMap(each -> of(repetition, each).stream())
                 .toList();
     }
