@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.mode;
 
+import dev.ariadne.sim.text.Secrets;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.ariadne.sim.suite.requests.Call;
@@ -94,7 +95,7 @@ final class RequestCoverage {
                         .toList(),
                 checked.stream().mapToLong(each -> each.tried().size()).sum(),
                 checked.stream().mapToLong(Conclusion::indeterminate).sum(),
-                gaps.stream().distinct().toList());
+                gaps.stream().map(Secrets::mask).distinct().toList());
     }
 
     /** Returns an empty string if the call has been raced. */

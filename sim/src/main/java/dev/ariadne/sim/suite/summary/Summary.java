@@ -80,7 +80,7 @@ final class Summary {
         addGapsOfEndpoints();
         for (JvmResults jvm : jvms) {
             jvm.differences().forEach(sentence -> notChecked.put(sentence, Set.of()));
-            jvm.tests().forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
+            jvm.tests().stream().sorted(Comparator.comparing(test -> !test.isLeftToOrdinaryBuild())).forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
         }
     }
 
@@ -220,7 +220,7 @@ final class Summary {
                     + number(requests().filter(Endpoint.Request::isRaced).count()) + " of "
                     + Quantities.count(requests().count(), "write request") + ".");
         }
-        if (tests().anyMatch(test -> test.status() == Status.NO_VERDICT && test.hasPassed())) {
+        if (tests().anyMatch(TestResult::isLeftToOrdinaryBuild)) {
             totals.add("A test without a verdict has not passed on a machine. Its requests still count."
                     + " Run your ordinary build, or add -Dsim.plainJvm, to learn whether the test is broken.");
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.summary;
 
+import java.util.stream.Stream;
 import java.io.Serializable;
 import java.util.List;
 
@@ -35,6 +36,12 @@ public record TestResult(
         findings = List.copyOf(findings);
         accepted = List.copyOf(accepted);
         notChecked = List.copyOf(notChecked);
+    }
+
+    /** Returns whether the test has no verdict, although that does not fail the build. */
+    boolean isLeftToOrdinaryBuild() {
+        return status == Status.NO_VERDICT
+                && Stream.concat(findings.stream(), accepted.stream()).allMatch(each -> each.kind().isOfMainCode());
     }
 
     /** A test that has only led to an accepted finding of the main code has passed. */

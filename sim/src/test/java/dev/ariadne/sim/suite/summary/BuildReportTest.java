@@ -1,5 +1,9 @@
 package dev.ariadne.sim.suite.summary;
 
+import java.util.ArrayList;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import dev.ariadne.sim.suite.run.Progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -122,6 +126,59 @@ class BuildReportTest {
         assertThat(report.text())
                 .contains("Checked:\n  - POST /a (1 of 1 call, 3 experiments)")
                 .doesNotContain(Endpoint.NOT_CALLED);
+    }
+
+    @Test
+    void forks_keep_all_requests_of_an_endpoint() {
+        Endpoint.Request rejected = new Endpoint.Request("a.BTest#x", 1, false, "It is rejected.");
+        save("", Search.REQUESTS, List.of(new Endpoint("POST /a", List.of(RACED), 3, 2, List.of())), result("a.ATest#x"));
+        save("", Search.REQUESTS, List.of(new Endpoint("POST /a", List.of(rejected), 0, 0, List.of("It is rejected."))), result("a.BTest#x"));
+
+        assertThat(finish(Map.of()).text())
+                .contains(
+                        "and raced 1 of 2 write requests.",
+                        "POST /a: Indeterminate responses in the experiments: 2.",
+                        "POST /a: Some calls are not raced. It is rejected.");
+    }
+
+    @Test
+    void console_has_at_most_forty_lines_without_its_reports_and_the_files_list_everything() throws IOException {
+        List<String> fifty = IntStream.range(0, 50).mapToObj(number -> "item-" + number + ".").toList();
+        List<Endpoint> endpoints = fifty.stream()
+                .map(name -> new Endpoint("POST /" + name, List.of(RACED), 3, 1, List.of("Gap of " + name)))
+                .toList();
+        List<TestResult> tests = new ArrayList<>(List.of(new TestResult("a.B#x", "B.x", Status.NO_VERDICT, 1, 1, List.of(), List.of(), fifty)));
+        fifty.forEach(name -> tests.add(withWrongData(name, 0)));
+        new JvmResults("", Search.REQUESTS, tests, 0, fifty, List.of(), endpoints, fifty).saveIn(top.resolve("results"));
+        long progressLines = Stream.iterate(Progress.timeOfLineAfter(Duration.ZERO), Progress::timeOfLineAfter)
+                .takeWhile(time -> time.compareTo(Duration.ofMinutes(20)) <= 0)
+                .count();
+
+        String withoutReports = finish(Map.of()).text().replaceAll("(?s)\nWrong data: .*?Replay: mvn\n", "");
+
+        assertThat(withoutReports.lines().count() + progressLines).isLessThanOrEqualTo(40);
+        for (String file : List.of("summary.txt", "summary.html", "summary.json")) {
+            assertThat(top.resolve("target/sim").resolve(file))
+                    .content()
+                    .contains(fifty.stream()
+                            .flatMap(name -> Stream.of("POST /" + name, "Gap of " + name, "Wrong data: " + name))
+                            .toList());
+        }
+    }
+
+    @Test
+    void page_begins_with_the_number_of_findings_and_the_worst_is_first() {
+        save("", Search.NONE, List.of(), withWrongData("duplicate", 2));
+        save("", Search.NONE, List.of(), withWrongData("loss", 0));
+
+        assertThat(finish(Map.of()).text()).containsSubsequence("Wrong data: loss", "Wrong data: duplicate");
+        assertThat(top.resolve("target/sim/summary.html")).content().contains("</style>\n<h1>2 findings</h1>");
+    }
+
+    private static TestResult withWrongData(String subject, int rank) {
+        SuiteFinding finding = new SuiteFinding(
+                FindingKind.WRONG_DATA, FindingId.of(subject, ""), "a.A#x", subject, List.of("the rows"), "", Reproduction.of("mvn"), rank);
+        return new TestResult("a.A#x", "A.x", Status.SIMULATED, 1, 0, List.of(finding), List.of(), List.of());
     }
 
     private static TestResult result(String key, FindingKind... kinds) {
