@@ -1,5 +1,9 @@
 package school;
 
+import java.math.BigInteger;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
@@ -99,6 +103,51 @@ final class Examples {
         @Test
         void opens() throws Exception {
             send(post("/opening"));
+        }
+    }
+
+    /** The clock of a machine stands still while a thread computes. */
+    static class WithClock extends Base {
+        @Test
+        void adds() throws Exception {
+            send(post("/points/1"));
+            long start = System.currentTimeMillis();
+            assertThat(BigInteger.valueOf(7).pow(60_000).toString()).isNotEmpty();
+            assertThat(System.currentTimeMillis()).isGreaterThan(start + 1);
+        }
+    }
+
+    /** The replays of the first vote use up the votes, which the service counts in memory. */
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class Disturbed extends Points {
+        @Test
+        void votes() throws Exception {
+            send(post("/votes"));
+        }
+
+        @Test
+        void votesAndPays() throws Exception {
+            assertThat(send(post("/votes"))).isEqualTo(200);
+            send(post("/payment"));
+        }
+    }
+
+    /** The second test sends its request only after the first test. */
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class Dependent extends Base {
+        private boolean isOpen;
+
+        @Test
+        void opens() throws Exception {
+            isOpen = send(post("/opening")) == 200;
+        }
+
+        @Test
+        void thenAdds() throws Exception {
+            if (isOpen) {
+                send(post("/points/1"));
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package school;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -66,7 +67,7 @@ class RequestsModeTest {
                 .toList();
     }
 
-    private static String console() {
+    static String console() {
         return CONSOLE.toString(StandardCharsets.UTF_8);
     }
 
@@ -74,13 +75,13 @@ class RequestsModeTest {
         return Files.readString(Path.of("target/sim/summary.txt"));
     }
 
-    private static String find(String regex, String text) {
+    static String find(String regex, String text) {
         Matcher matcher = Pattern.compile(regex).matcher(text);
         assertThat(matcher.find()).as("%s in %s", regex, text).isTrue();
         return matcher.group(1);
     }
 
-    private static String[] optionsOf(String label, String report) {
+    static String[] optionsOf(String label, String report) {
         return Pattern.compile("-D(sim\\.[^\\s']+)")
                 .matcher(find(label + ": (.*)", report))
                 .results()
@@ -122,7 +123,7 @@ class RequestsModeTest {
                           - POST /opening, POST /payment: It has raced only with its own copy.
                           - POST /tickets, POST /votes: No simulated test calls it through its application context.
                         """);
-        assertThat(summary()).contains("Findings: 4.\nAriadne checked 6 of 9 write endpoints.");
+        assertThat(summary()).contains("Findings: 4.\nAriadne checked 7 of 9 write endpoints,");
     }
 
     @Test
@@ -131,14 +132,14 @@ class RequestsModeTest {
 
         assertThat(run(Examples.All.class)).isEmpty();
         assertThat(summary())
-                .contains("Ariadne checked 6 of 9 write endpoints.")
+                .contains("Ariadne checked 7 of 9 write endpoints,")
                 .doesNotContain("Finding", "A correct service");
     }
 
     @Test
     void finding_fails_the_build_and_replays_until_it_is_fixed() throws IOException {
         String report = run(Examples.Points.class).get(0);
-        assertThat(report).containsPattern("course.points +2 +1");
+        assertThat(report).containsPattern("course.points \\(id=1\\) +2 +1");
 
         assertThat(Path.of("target/sim/summary.html"))
                 .content()
@@ -169,7 +170,7 @@ class RequestsModeTest {
         String report = run(Examples.Bonus.class).get(0);
         assertThat(report).startsWith("Wrong data: a race of two requests POST /bonus params [add] leaves");
         assertThat(summary())
-                .contains("Findings: 1.\nAriadne checked 1 of 12 write endpoints.")
+                .contains("Findings: 1.\nAriadne checked 1 of 12 write endpoints,")
                 .contains("POST /bonus params [add]: It has raced only with its own copy.")
                 .containsPattern("DELETE .*, POST /bonus params \\[reset], .*: No simulated test calls it");
 
@@ -234,15 +235,18 @@ class RequestsModeTest {
     }
 
     @Test
-    void shard_checks_only_its_part_of_the_endpoints() throws IOException {
-        assertThat(run(Examples.All.class, "sim.shard=6/6"))
-                .singleElement()
-                .asString()
-                .contains("POST /seats");
+    void shards_divide_the_endpoints_and_none_is_idle() throws IOException {
+        System.setProperty("school.locks", "true");
+        List<String> checked = new ArrayList<>();
+        for (String shard : List.of("1/2", "2/2")) {
+            assertThat(run(Examples.All.class, "sim.shard=" + shard)).isEmpty();
+            assertThat(summary()).contains("It belongs to another shard");
+            summary().lines().filter(line -> line.matches(".* experiments?\\)")).forEach(checked::add);
+        }
+        assertThat(checked).hasSize(7).doesNotHaveDuplicates();
 
-        assertThat(summary())
-                .contains("Checked:\n  - POST /seats (2 of 2 calls", "Ariadne checked 1 of 9")
-                .containsPattern("- (POST \\S+, ){4}POST \\S+: It belongs to another shard");
+        assertThat(run(Examples.Points.class, "sim.shard=1/1000")).isEmpty();
+        assertThat(summary()).contains("Ariadne checked 1 of 9");
     }
 
     @Test
@@ -382,7 +386,7 @@ class RequestsModeTest {
         } finally {
             server.stop();
         }
-        assertThat(summary()).contains("No verdict: Examples$Points.adds");
+        assertThat(summary()).contains("Examples$Points.adds: No verdict");
     }
 
     @Test
@@ -395,8 +399,7 @@ class RequestsModeTest {
         assertThat(run(Examples.Points.class)).isNotEmpty();
 
         assertThat(summary())
-                .contains("Passed on a plain JVM: 1", "Ariadne checked 0 of 9")
-                .contains("Examples$Points.adds: Passed only on a plain JVM.");
+                .contains("No verdict: 1", "Ariadne checked 0 of 9", "Examples$Points.adds: No verdict");
     }
 
     @Test
@@ -408,7 +411,7 @@ class RequestsModeTest {
 
         assertThat(run(Examples.Points.class)).singleElement().asString().startsWith("Wrong data");
 
-        assertThat(summary()).contains("Ariadne checked 1 of 9 write endpoints.");
+        assertThat(summary()).contains("Ariadne checked 1 of 9 write endpoints,");
         assertThat(folder.resolve("school.mv.db")).hasBinaryContent(before);
     }
 

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 /**
  * Spends a CPU budget on the write requests of the tests. The first run of the tests explores each call right after its test, as far as a
  * {@link FairChooser} permits. Each later round runs the tests of some postponed calls again, in one process, so that they share the start of the
- * application. The rounds serve first the endpoints without any experiment, then the calls that have raced only with their copies, and then the rest.
+ * application. The rounds serve first the endpoints that are not checked, then the calls that have raced only with their copies, and then the rest.
  */
 final class RequestSearch implements ModeLoop {
     /** Each round has this many times the calls of the previous one. A lower value spreads the budget more evenly, but starts more processes. */
@@ -175,7 +175,7 @@ final class RequestSearch implements ModeLoop {
     private void performRounds() {
         Set<String> served = coverage.calls().stream()
                 .map(Call::id)
-                .filter(this::isConcluded)
+                .filter(this::isChecked)
                 .map(CallId::endpoint)
                 .collect(Collectors.toSet());
         List<CallId> first = queue().take(1).stream()
@@ -183,7 +183,7 @@ final class RequestSearch implements ModeLoop {
                 .toList();
         perform(first, Scope.OWN);
         withoutPartners.addAll(first);
-        withoutPartners.removeIf(call -> coverage.conclusionsOf(call).stream().noneMatch(Conclusion::isChecked));
+        withoutPartners.removeIf(call -> !isChecked(call));
         perform(List.copyOf(withoutPartners), Scope.PARTNERS);
         withoutPartners.stream()
                 .filter(call -> coverage.conclusionsOf(call).size() == 1)
@@ -196,6 +196,10 @@ final class RequestSearch implements ModeLoop {
             }
             perform(round, Scope.ALL);
         }
+    }
+
+    private boolean isChecked(CallId call) {
+        return coverage.conclusionsOf(call).stream().anyMatch(Conclusion::isChecked);
     }
 
     private boolean isConcluded(CallId call) {

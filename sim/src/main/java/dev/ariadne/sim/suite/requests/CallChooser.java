@@ -19,8 +19,7 @@ public interface CallChooser {
      */
     Optional<Scope> nextScope(CallId call, List<Conclusion> earlier);
 
-    /** Called when an exploration has ended. */
-    default void concluded() {}
+    default void concluded(Conclusion conclusion) {}
 
     /** Returns whether the current exploration must stop. No further exploration may then begin. */
     boolean isSpent();

@@ -51,7 +51,7 @@ public final class CallQueue {
             boolean isLast = index + 1 == calls.size()
                     || !calls.get(index + 1).id().test().equals(call.id().test());
             Interest interest = isLast && call.id().number() > 1 ? Interest.IS_LAST_OF_SEVERAL : Interest.OTHER;
-            if (known.add(call.writes())) {
+            if (!call.writes().isEmpty() && known.add(call.writes())) {
                 interest = Interest.HAS_NEW_WRITES;
             }
             if (!isLast && calls.get(index + 1).obstacle() == Call.Obstacle.REJECTED) {

@@ -22,7 +22,11 @@ public final class FairChooser implements CallChooser {
     private final IntSupplier endpoints;
     private final Set<CallId> replayable = new HashSet<>();
     private final Set<CallId> firstCalls = new HashSet<>();
+    private final Set<String> checkedEndpoints = new HashSet<>();
+
+    /** The endpoints that are checked, or whose first call waits for the end of its test. */
     private final Set<String> servedEndpoints = new HashSet<>();
+
     private final Set<CallId> explored = new HashSet<>();
 
     /**
@@ -93,9 +97,17 @@ public final class FairChooser implements CallChooser {
                 < FURTHER_PART * budget.expected.toNanos() / Math.max(1, endpoints.getAsInt());
     }
 
+    /** If the first call of an endpoint cannot be checked, for example because it changes no row, the next call takes its place. */
     @Override
-    public void concluded() {
+    public void concluded(Conclusion conclusion) {
         budget.stop();
+        String endpoint = conclusion.call().endpoint();
+        if (conclusion.isChecked()) {
+            checkedEndpoints.add(endpoint);
+            servedEndpoints.add(endpoint);
+        } else if (!checkedEndpoints.contains(endpoint)) {
+            servedEndpoints.remove(endpoint);
+        }
     }
 
     @Override

@@ -176,7 +176,7 @@ public final class RequestRun {
             concluded.add(conclusion);
             inProgress = null;
             renewLimits.run();
-            chooser.concluded();
+            chooser.concluded(conclusion);
             isOver |= chooser.isComplete(concluded);
         });
     }

@@ -35,8 +35,8 @@ class FairChooserTest {
                         scope.isPresent();
                         scope = chooser.nextScope(call, earlier)) {
                     cpu = cpu.plus(ownCost.multipliedBy(scope.get() == Scope.OWN ? 1 : 5));
-                    chooser.concluded();
                     earlier.add(Conclusion.notChecked(call, /* obstacle= */ ""));
+                    chooser.concluded(earlier.get(0));
                     performed.add(scope.get().name());
                 }
             }
@@ -66,6 +66,19 @@ class FairChooserTest {
     @Test
     void spent_budget_selects_no_further_call() {
         assertThat(explorations(50, 50, Duration.ofSeconds(100))).hasSize(3);
+    }
+
+    @Test
+    void call_that_cannot_be_checked_leaves_the_turn_to_the_next_call() {
+        FairChooser chooser = new FairChooser(budget, List.of("a", "b"), any -> true, () -> 1);
+        for (String test : List.of("a", "b")) {
+            CallId call = new CallId(test, 1, "POST /a");
+            chooser.selects(call);
+            chooser.handled(new Call(call, Call.Obstacle.NONE, List.of()));
+
+            assertThat(chooser.nextScope(call, List.of())).contains(Scope.OWN);
+            chooser.concluded(Conclusion.notChecked(call, "Its replay changes no row."));
+        }
     }
 
     @Test
