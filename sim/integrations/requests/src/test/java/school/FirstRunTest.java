@@ -27,7 +27,8 @@ class FirstRunTest {
 
         assertThat(console())
                 .startsWith("Wrong data: a race of two requests POST /points/{course}")
-                .containsSubsequence("Conflict on course", "at School$Courses.addPoint(School.java:", "Ariadne simulated");
+                .containsSubsequence(
+                        "Conflict on course", "at School$Courses.addPoint(School.java:", "Ariadne simulated");
         assertThat(BuildTool.top().resolve(find("-Dsim.plan=([^\\s']+)", report)))
                 .as("the decisions of the first run")
                 .content()
@@ -54,6 +55,8 @@ class FirstRunTest {
 
         assertThat(run(Examples.Disturbed.class)).isEmpty();
 
-        assertThat(summary()).startsWith("Ariadne simulated 3 of 3 tests: 3 passed").contains("POST /payment (1 of 1 call");
+        assertThat(summary())
+                .startsWith("Ariadne simulated 3 of 3 tests: 3 passed")
+                .contains("POST /payment (1 of 1 call");
     }
 }

@@ -1,6 +1,5 @@
 package school;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -18,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -398,8 +398,7 @@ class RequestsModeTest {
 
         assertThat(run(Examples.Points.class)).isNotEmpty();
 
-        assertThat(summary())
-                .contains("No verdict: 1", "Ariadne checked 0 of 9", "Examples$Points.adds: No verdict");
+        assertThat(summary()).contains("No verdict: 1", "Ariadne checked 0 of 9", "Examples$Points.adds: No verdict");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.suite.mode;
 
-import dev.ariadne.sim.text.Secrets;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.ariadne.sim.suite.requests.Call;
@@ -9,6 +8,7 @@ import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.run.Attempt;
 import dev.ariadne.sim.suite.summary.Endpoint;
+import dev.ariadne.sim.text.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

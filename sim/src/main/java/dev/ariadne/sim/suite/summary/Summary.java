@@ -80,7 +80,9 @@ final class Summary {
         addGapsOfEndpoints();
         for (JvmResults jvm : jvms) {
             jvm.differences().forEach(sentence -> notChecked.put(sentence, Set.of()));
-            jvm.tests().stream().sorted(Comparator.comparing(test -> !test.isLeftToOrdinaryBuild())).forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
+            jvm.tests().stream()
+                    .sorted(Comparator.comparing(test -> !test.isLeftToOrdinaryBuild()))
+                    .forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite.summary;
 
-import java.util.stream.Stream;
 import java.io.Serializable;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of one test, as the summary shows it.
@@ -41,7 +41,8 @@ public record TestResult(
     /** Returns whether the test has no verdict, although that does not fail the build. */
     boolean isLeftToOrdinaryBuild() {
         return status == Status.NO_VERDICT
-                && Stream.concat(findings.stream(), accepted.stream()).allMatch(each -> each.kind().isOfMainCode());
+                && Stream.concat(findings.stream(), accepted.stream())
+                        .allMatch(each -> each.kind().isOfMainCode());
     }
 
     /** A test that has only led to an accepted finding of the main code has passed. */

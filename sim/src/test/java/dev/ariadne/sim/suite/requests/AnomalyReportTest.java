@@ -54,7 +54,9 @@ class AnomalyReportTest {
         Anomaly anomaly = new Anomaly(
                 Subject.race("DELETE /note", "DELETE /note"),
                 new Mismatch(difference, List.of(), null, List.of()),
-                List.of(new Participant("DELETE /note", "returns 200", a), new Participant("DELETE /note", "returns 200", b)),
+                List.of(
+                        new Participant("DELETE /note", "returns 200", a),
+                        new Participant("DELETE /note", "returns 200", b)),
                 List.of());
 
         AnomalyReport report = new AnomalyReport(anomaly, any -> true, List.of());

@@ -22,7 +22,8 @@ class FairChooserTest {
      * @param declared the number of endpoints that the chooser knows about
      */
     private List<String> explorations(int endpoints, int declared, Duration ownCost) {
-        List<String> tests = IntStream.range(0, 10 * endpoints).mapToObj(String::valueOf).toList();
+        List<String> tests =
+                IntStream.range(0, 10 * endpoints).mapToObj(String::valueOf).toList();
         FairChooser chooser = new FairChooser(budget, tests, any -> true, () -> declared);
         List<String> performed = new ArrayList<>();
         for (int index = 0; index < tests.size(); index++) {

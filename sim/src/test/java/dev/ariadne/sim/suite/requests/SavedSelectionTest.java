@@ -31,7 +31,9 @@ class SavedSelectionTest {
 
     @Test
     void malformed_scopes_are_rejected() {
-        assertThat(SavedSelection.of(PLAN.withKnob(Knob.SAVED_SCOPE, "OWN,SOME"))).isEmpty();
-        assertThat(SavedSelection.of(PLAN.withKnob(Knob.SAVED_SCOPE, "OWN,OWN,OWN"))).isEmpty();
+        assertThat(SavedSelection.of(PLAN.withKnob(Knob.SAVED_SCOPE, "OWN,SOME")))
+                .isEmpty();
+        assertThat(SavedSelection.of(PLAN.withKnob(Knob.SAVED_SCOPE, "OWN,OWN,OWN")))
+                .isEmpty();
     }
 }

@@ -1,23 +1,23 @@
 package dev.ariadne.sim.suite.summary;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import dev.ariadne.sim.suite.run.Progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.settings.Options;
+import dev.ariadne.sim.suite.run.Progress;
 import dev.ariadne.sim.suite.summary.JvmResults.Search;
 import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,8 +131,16 @@ class BuildReportTest {
     @Test
     void forks_keep_all_requests_of_an_endpoint() {
         Endpoint.Request rejected = new Endpoint.Request("a.BTest#x", 1, false, "It is rejected.");
-        save("", Search.REQUESTS, List.of(new Endpoint("POST /a", List.of(RACED), 3, 2, List.of())), result("a.ATest#x"));
-        save("", Search.REQUESTS, List.of(new Endpoint("POST /a", List.of(rejected), 0, 0, List.of("It is rejected."))), result("a.BTest#x"));
+        save(
+                "",
+                Search.REQUESTS,
+                List.of(new Endpoint("POST /a", List.of(RACED), 3, 2, List.of())),
+                result("a.ATest#x"));
+        save(
+                "",
+                Search.REQUESTS,
+                List.of(new Endpoint("POST /a", List.of(rejected), 0, 0, List.of("It is rejected."))),
+                result("a.BTest#x"));
 
         assertThat(finish(Map.of()).text())
                 .contains(
@@ -143,13 +151,17 @@ class BuildReportTest {
 
     @Test
     void console_has_at_most_forty_lines_without_its_reports_and_the_files_list_everything() throws IOException {
-        List<String> fifty = IntStream.range(0, 50).mapToObj(number -> "item-" + number + ".").toList();
+        List<String> fifty = IntStream.range(0, 50)
+                .mapToObj(number -> "item-" + number + ".")
+                .toList();
         List<Endpoint> endpoints = fifty.stream()
                 .map(name -> new Endpoint("POST /" + name, List.of(RACED), 3, 1, List.of("Gap of " + name)))
                 .toList();
-        List<TestResult> tests = new ArrayList<>(List.of(new TestResult("a.B#x", "B.x", Status.NO_VERDICT, 1, 1, List.of(), List.of(), fifty)));
+        List<TestResult> tests = new ArrayList<>(
+                List.of(new TestResult("a.B#x", "B.x", Status.NO_VERDICT, 1, 1, List.of(), List.of(), fifty)));
         fifty.forEach(name -> tests.add(withWrongData(name, 0)));
-        new JvmResults("", Search.REQUESTS, tests, 0, fifty, List.of(), endpoints, fifty).saveIn(top.resolve("results"));
+        new JvmResults("", Search.REQUESTS, tests, 0, fifty, List.of(), endpoints, fifty)
+                .saveIn(top.resolve("results"));
         long progressLines = Stream.iterate(Progress.timeOfLineAfter(Duration.ZERO), Progress::timeOfLineAfter)
                 .takeWhile(time -> time.compareTo(Duration.ofMinutes(20)) <= 0)
                 .count();
@@ -177,7 +189,14 @@ class BuildReportTest {
 
     private static TestResult withWrongData(String subject, int rank) {
         SuiteFinding finding = new SuiteFinding(
-                FindingKind.WRONG_DATA, FindingId.of(subject, ""), "a.A#x", subject, List.of("the rows"), "", Reproduction.of("mvn"), rank);
+                FindingKind.WRONG_DATA,
+                FindingId.of(subject, ""),
+                "a.A#x",
+                subject,
+                List.of("the rows"),
+                "",
+                Reproduction.of("mvn"),
+                rank);
         return new TestResult("a.A#x", "A.x", Status.SIMULATED, 1, 0, List.of(finding), List.of(), List.of());
     }
 
