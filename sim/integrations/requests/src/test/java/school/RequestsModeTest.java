@@ -112,17 +112,20 @@ class RequestsModeTest {
                         "Wrong data: a failure between the commits of POST /payment leaves too few rows in receipt.");
         assertThat(summary().replaceAll("(?s).*\nChecked:\n", "").replaceAll(", \\d+ experiments?", ""))
                 .startsWith("""
+                          - DELETE /courses/{id} (1 of 1 call)
                           - POST /courses/{id}/lessons (1 of 1 call)
                           - POST /courses/{id}/notes (1 of 1 call)
                           - POST /opening (1 of 1 call)
                           - POST /payment (1 of 1 call)
                           - POST /points/{course} (2 of 2 calls)
-                          - POST /seats (2 of 2 calls)
+                          - POST /seats (2 of 3 calls)
                         Not checked:
-                          - DELETE /courses/{id}: Its test rolls back its transaction.
-                          - POST /opening, POST /payment: It has raced only with its own copy.
                           - POST /tickets, POST /votes: No simulated test calls it through its application context.
                         """);
+        assertThat(summary())
+                .contains(
+                        "DELETE /courses/{id}, POST /opening, POST /payment: It has raced only with its own copy.",
+                        "POST /seats: Some calls are not raced. The service rejects its calls in the tests.");
         assertThat(summary()).contains("Findings: 4.\nAriadne checked 7 of 9 write endpoints,");
     }
 

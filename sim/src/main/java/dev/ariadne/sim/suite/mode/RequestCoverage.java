@@ -79,11 +79,14 @@ final class RequestCoverage {
                 .filter(Conclusion::isChecked)
                 .toList();
         List<String> gaps = new ArrayList<>(sent.isEmpty() ? List.of(Endpoint.NOT_CALLED) : List.of());
-        sent.stream()
+        List<String> reasons = sent.stream()
                 .sorted(Comparator.comparing(Call::obstacle))
                 .map(call -> whyNotRaced(call, isOwn))
+                .distinct()
+                .toList();
+        reasons.stream()
                 .filter(reason -> !reason.isEmpty())
-                .forEach(reason -> gaps.add(checked.isEmpty() ? reason : Endpoint.ofSomeCalls(reason)));
+                .forEach(reason -> gaps.add(reasons.size() == 1 ? reason : Endpoint.ofSomeCalls(reason)));
         if (!checked.isEmpty()) {
             gaps.addAll(gapsOf(endpoint, checked));
         }

@@ -94,6 +94,9 @@ final class RequestSearch implements ModeLoop {
         simulation.recordRequestsTo(requests);
         return result -> {
             budget.stop();
+            if (requests.isBroken()) {
+                budget.startCommon(); // until the first call in the next process
+            }
             coverage.addCallsOf(requests);
             add(new ExploringRun(simulation, requests, result));
             requests.selection().scopes().forEach((call, scopes) -> {
@@ -231,7 +234,7 @@ final class RequestSearch implements ModeLoop {
             // The calls after an interrupted one have not had their turn, so they get a new process.
             Optional<CallId> interrupted = run.requests().interrupted();
             interrupted.ifPresent(pending::remove);
-            if (interrupted.isEmpty() && !budget.isSpent()) {
+            if (interrupted.isEmpty() && !run.requests().isBroken() && !budget.isSpent()) {
                 own.retainAll(pending);
                 pending.removeAll(own);
                 if (company == Company.NONE) {

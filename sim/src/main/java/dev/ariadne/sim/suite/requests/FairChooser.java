@@ -43,6 +43,7 @@ public final class FairChooser implements CallChooser {
 
     @Override
     public boolean selects(CallId call) {
+        budget.stop();
         String endpoint = call.endpoint();
         boolean isSelected = isOwnEndpoint.test(endpoint)
                 && !explored.contains(call) // its class has started again in a new process

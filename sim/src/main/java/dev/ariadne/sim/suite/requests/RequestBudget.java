@@ -41,6 +41,10 @@ public final class RequestBudget {
         meter = new Meter.Running(endpoint, cpuTime.get());
     }
 
+    public void startCommon() {
+        start(COMMON);
+    }
+
     public synchronized void stop() {
         if (meter instanceof Meter.Running running) {
             byAccount.merge(running.account, cpuTime.get().minus(running.since), Duration::plus);
@@ -50,7 +54,7 @@ public final class RequestBudget {
 
     /** Performs work, and charges all of its time. */
     public void charge(Runnable work) {
-        start(COMMON);
+        startCommon();
         work.run();
         stop();
     }

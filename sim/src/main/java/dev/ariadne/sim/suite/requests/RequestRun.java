@@ -47,6 +47,7 @@ public final class RequestRun {
     private Scope scope = Scope.ALL;
     private @Nullable Sim sim;
     private Runnable renewLimits = () -> {};
+    private boolean isBroken;
     private volatile boolean isOver;
 
     /**
@@ -135,6 +136,9 @@ public final class RequestRun {
     /** Returns whether a selected call gets a further exploration, which must then end with {@link #conclude}. */
     public boolean begin(CallId call) {
         return SimThread.simulate(() -> {
+            if (isOver) {
+                return false;
+            }
             Optional<Scope> next = chooser.nextScope(
                     call,
                     concluded.stream().filter(each -> each.call().equals(call)).toList());
@@ -171,13 +175,22 @@ public final class RequestRun {
         });
     }
 
+    /** Ends the run after the current exploration, which has broken the service permanently. The remaining tests and calls get a new process. */
+    public void markBroken() {
+        isBroken = true;
+    }
+
+    public boolean isBroken() {
+        return isBroken;
+    }
+
     public void conclude(Conclusion conclusion) {
         SimThread.simulate(() -> {
             concluded.add(conclusion);
             inProgress = null;
             renewLimits.run();
             chooser.concluded(conclusion);
-            isOver |= chooser.isComplete(concluded);
+            isOver |= isBroken || chooser.isComplete(concluded);
         });
     }
 

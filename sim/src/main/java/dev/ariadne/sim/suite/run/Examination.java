@@ -120,6 +120,9 @@ public final class Examination {
             String firstGroup = remaining.get(0).group();
             SimulatedTests simulation = new SimulatedTests(setup, null, settings);
             run(simulation, settings.seeds.subList(0, 1), preparation.apply(simulation), attempts -> {
+                if (attempts.isEmpty()) { // a replayed request has broken the process during its first test
+                    return false;
+                }
                 Attempt last = attempts.get(attempts.size() - 1);
                 // A thread of an earlier class may have caused the obstacle, so this class starts again in its own
                 // process.

@@ -20,6 +20,7 @@ public record Endpoint(
         implements Serializable {
     public static final String NOT_CALLED = "No simulated test calls it through its application context.";
     public static final String OF_OTHER_SHARD = "It belongs to another shard.";
+    private static final String SOME_CALLS = "Some calls are not raced. ";
 
     /** Of the results that several JVMs have for one endpoint, the one that came furthest supplies the first reasons. */
     private static final Comparator<Endpoint> PROGRESS = Comparator.comparingLong(Endpoint::checkedCalls)
@@ -43,9 +44,9 @@ public record Endpoint(
         notChecked = List.copyOf(notChecked);
     }
 
-    /** Returns the sentence for calls that are not raced, although other calls of their endpoint are. */
+    /** Returns the sentences for a reason that applies to only some calls of an endpoint. */
     public static String ofSomeCalls(String reason) {
-        return "Some calls are not raced. " + reason;
+        return reason.startsWith(SOME_CALLS) ? reason : SOME_CALLS + reason;
     }
 
     /** Merges the results of two JVMs, which have run different tests. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.summary;
 
+import dev.ariadne.sim.suite.requests.Call;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
@@ -133,6 +134,12 @@ final class Summary {
         return jvms.stream().flatMap(jvm -> jvm.tests().stream());
     }
 
+    private long countEndpoints() {
+        return endpoints.keySet().stream()
+                .filter(place -> !place.name.equals(Call.WITHOUT_HANDLER))
+                .count();
+    }
+
     private Stream<Endpoint.Request> requests() {
         return endpoints.values().stream().flatMap(endpoint -> endpoint.requests().stream());
     }
@@ -172,7 +179,7 @@ final class Summary {
 
     /** Returns the sentences that fail a build which has checked nothing, or an empty string. */
     String lack() {
-        if (has(Search.REQUESTS) && endpoints.isEmpty()) {
+        if (has(Search.REQUESTS) && countEndpoints() == 0) {
             return "Ariadne found no write endpoint, so this build has checked nothing. "
                     + (tests().allMatch(test -> test.status() == Status.SKIPPED
                                     || (test.status() == Status.SIMULATED && test.hasPassed()))
@@ -218,9 +225,11 @@ final class Summary {
         }
         if (!endpoints.isEmpty()) {
             totals.add("Ariadne checked " + checkedEndpoints().size() + " of "
-                    + Quantities.count(endpoints.size(), "write endpoint") + ", and raced "
+                    + Quantities.count(countEndpoints(), "write endpoint") + ", and raced "
                     + number(requests().filter(Endpoint.Request::isRaced).count()) + " of "
-                    + Quantities.count(requests().count(), "write request") + ".");
+                    + Quantities.count(requests().count(), "write request") + "."
+                    + optional("Requests that the service rejects, or that cannot be replayed",
+                            requests().filter(request -> !request.isReplayable()).count()));
         }
         if (tests().anyMatch(TestResult::isLeftToOrdinaryBuild)) {
             totals.add("A test without a verdict has not passed on a machine. Its requests still count."
