@@ -111,7 +111,8 @@ public final class RequestRun {
     /** Decides whether the rows must be saved before a call. Call it once for each call. */
     public boolean isSelected(CallId call) {
         return SimThread.simulate(() -> {
-            if (chooser.selects(call)) {
+            // During an exploration, a call can only come from the service itself.
+            if (inProgress == null && !isOver && chooser.selects(call)) {
                 selected.put(call, new ArrayList<>());
             }
             return selected.containsKey(call);
