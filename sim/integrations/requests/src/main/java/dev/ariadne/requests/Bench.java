@@ -1,122 +1,207 @@
 package dev.ariadne.requests;
 
-import dev.ariadne.requests.Execution.Intervention;
+import dev.ariadne.requests.Intervention.Kind;
+import dev.ariadne.requests.Intervention.Point;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.suite.requests.RequestRun;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Performs experiments that each begin with the same rows. */
 final class Bench {
-    /** The wait for background work ends after this many periods with writes, because a scheduled job may never stop writing. */
-    private static final int BUSY_PERIODS_MAX = 5;
+    /** A statement that takes this time waits for a lock. A much higher value would exceed H2's lock timeout of two seconds. */
+    private static final Duration BLOCKED = Duration.ofMillis(100);
+
+    /** A request that pauses for this time between statements, and for twice its usual duration, waits for a lock in memory or for a connection. */
+    private static final Duration STALLED = Duration.ofMillis(1_500);
+
+    /** A request is held at most this long for the background work of the other request, because its transaction could time out. */
+    private static final Duration HOLD_FOR_WORK_MAX = Duration.ofSeconds(1);
+
+    private static final Duration TICK = Duration.ofMillis(20);
+
+    final Pace pace;
+    private final RequestRun run;
+    private final Service service;
+    private final Snapshot start;
 
     /** Most experiments are quick. A careful one confirms a difference and supplies its report. */
     enum Care {
-        QUICK(100),
-        CAREFUL(3_000);
-
-        /** The background work of the requests counts as complete after this time without a write. */
-        private final long quietMillis;
-
-        Care(long quietMillis) {
-            this.quietMillis = quietMillis;
-        }
+        QUICK,
+        CAREFUL
     }
 
-    /** The result of an experiment: its requests in the order of their starts, and the rows at its end. */
-    record Result(List<Execution> executions, List<Table> tables) {
+    /**
+     * The result of an experiment.
+     *
+     * @param tables the rows at its end
+     * @param hasIntervened whether its hold or its fault has happened
+     */
+    record Result(List<Execution> executions, List<Table> tables, Background background, boolean hasIntervened) {
         Execution first() {
             return executions.get(0);
         }
-    }
 
-    final Service service;
-    final Snapshot start;
-    private final RequestRun run;
-    private long backgroundWritesAtReset;
+        Result with(List<Execution> others) {
+            return new Result(others, tables, background, hasIntervened);
+        }
+
+        boolean hasBackgroundWork() {
+            return executions.stream().anyMatch(Execution::hasBackgroundWork);
+        }
+    }
 
     Bench(RequestRun run, Service service, Snapshot start) {
         this.run = run;
         this.service = service;
         this.start = start;
+        pace = new Pace(run, service);
+    }
+
+    Snapshot start() {
+        return start;
+    }
+
+    /**
+     * Returns a bench whose rows have no backlog for the service's pollers, or this one if it has none. The work of earlier requests would otherwise
+     * recur in each experiment.
+     */
+    Bench withoutBacklog() throws SQLException, InterruptedException, NotCheckableException {
+        pace.settle();
+        start.restoreExactly();
+        service.clearCaches();
+        return pace.awaitPollers() ? new Bench(run, service, start.readAgain()) : this;
+    }
+
+    /** Sends a request, and waits long enough to learn the pace of its background work. */
+    Result probe(Request request) throws SQLException, InterruptedException, NotCheckableException {
+        Trial trial = new Trial(Intervention.none(), Care.QUICK);
+        pace.learn(request, trial.send(request).awaitEnd(), trial.background);
+        return trial.result();
     }
 
     /** Sends requests one after another. */
     Result serial(List<Request> order, Care care) throws SQLException, InterruptedException, NotCheckableException {
-        reset();
-        List<Execution> executions = new ArrayList<>();
+        Trial trial = new Trial(Intervention.none(), care);
         for (Request request : order) {
-            executions.add(start(request, Intervention.NONE, care).awaitEnd());
-            awaitBackgroundWork(care);
+            trial.send(request).awaitEnd();
+            pace.awaitQuiet(trial.background, pace.quietTime(order, care));
         }
-        return resultOf(executions);
+        return trial.result();
     }
 
-    /** Holds a request before one of its statements, until another request has ended or is blocked. */
-    Result race(Request held, int statement, Request other, Care care)
+    /** Holds a request or its background work before a statement, until another request and its background work have ended or are blocked. */
+    Result race(Request held, Point point, Request other, Care care)
             throws SQLException, InterruptedException, NotCheckableException {
-        reset();
-        Execution first = start(held, new Intervention(Intervention.Kind.HOLD, statement), care);
-        first.awaitHold();
-        Execution second = start(other, Intervention.NONE, care);
-        second.awaitEndOrBlock();
-        first.release();
-        List<Execution> both = List.of(first.awaitEnd(), second.awaitEnd());
-        awaitBackgroundWork(care);
-        return resultOf(both);
+        Intervention hold = new Intervention(Kind.HOLD, point);
+        Trial trial = new Trial(hold, care);
+        Duration quiet = pace.quietTime(List.of(held, other), care);
+        try {
+            Execution first = trial.send(held);
+            while (!hold.await(TICK) && !(first.hasEnded() && (!point.inBackground() || trial.isIdle(first, quiet)))) {
+                if (trial.isIdle(first, Execution.HANG)) {
+                    first.awaitEnd();
+                }
+            }
+            Execution second = trial.send(other);
+            Duration stalled = Pace.longer(STALLED, pace.usualDuration(other).multipliedBy(2));
+            Duration forWork = pace.hasWork(other) ? pace.quietTime(List.of(other), Care.QUICK) : Duration.ZERO;
+            if (!point.inBackground() && forWork.compareTo(HOLD_FOR_WORK_MAX) > 0) {
+                forWork = HOLD_FOR_WORK_MAX;
+            }
+            long deadline = System.nanoTime() + Execution.HANG.toNanos();
+            do {
+                Thread.sleep(TICK.toMillis());
+            } while (!trial.isIdle(second, second.hasEnded() ? forWork : stalled)
+                    && !trial.isBlocked(second)
+                    && System.nanoTime() < deadline);
+        } finally {
+            hold.release();
+        }
+        for (Execution each : trial.executions) {
+            each.awaitEnd();
+        }
+        pace.awaitQuiet(trial.background, quiet);
+        return trial.result();
     }
 
-    /** Fails one statement of a request. If the request then fails, it is sent again, as a client would. */
-    Result failAndRetry(Request request, int statement, Care care)
+    /** Injects one fault. Unless the request is then acknowledged, it is sent again, as a client would. */
+    Result failAndRetry(Request request, Kind kind, Point point, Predicate<Execution> isAcknowledged, Care care)
             throws SQLException, InterruptedException, NotCheckableException {
-        reset();
-        List<Execution> executions = new ArrayList<>();
-        executions.add(start(request, new Intervention(Intervention.Kind.FAIL, statement), care)
-                .awaitEnd());
-        awaitBackgroundWork(care);
-        if (!executions.get(0).isAcknowledged()) {
-            executions.add(start(request, Intervention.NONE, care).awaitEnd());
-            awaitBackgroundWork(care);
+        Trial trial = new Trial(new Intervention(kind, point), care);
+        // The service may retry the failed work after a delay, and that retry must not reach the next experiment.
+        Duration quiet = pace.quietTime(List.of(request), pace.hasWork(request) ? Care.CAREFUL : care);
+        Execution first = trial.send(request).awaitEnd();
+        pace.awaitQuiet(trial.background, quiet);
+        if (!isAcknowledged.test(first)) {
+            trial.send(request).awaitEnd();
+            pace.awaitQuiet(trial.background, quiet);
         }
-        return resultOf(executions);
+        return trial.result();
     }
 
-    void pause(Duration time) throws InterruptedException {
-        Thread.sleep(time.toMillis());
-    }
-
-    /** Returns whether a thread has written outside a request during the latest experiment. */
-    boolean hadBackgroundWrites() {
-        return TracedConnection.backgroundWrites() > backgroundWritesAtReset;
-    }
-
-    private void reset() throws SQLException, NotCheckableException {
-        if (!run.beginExperiment()) {
-            throw new NotCheckableException(RequestRun.OUT_OF_TIME);
-        }
-        start.restore();
-        service.clearCaches();
-        backgroundWritesAtReset = TracedConnection.backgroundWrites();
-    }
-
-    private static Execution start(Request request, Intervention intervention, Care care) {
-        return new Execution(intervention, /* keepsStacks= */ care == Care.CAREFUL).start(request);
-    }
-
-    void awaitBackgroundWork(Care care) throws InterruptedException {
-        for (int period = 0; period < BUSY_PERIODS_MAX; period++) {
-            long writes = TracedConnection.backgroundWrites();
-            Thread.sleep(care.quietMillis);
-            if (TracedConnection.backgroundWrites() == writes) {
-                return;
+    /** Continues the latest experiment until its rows are right, or until the service has had the time to repeat any failed work. */
+    Result awaitRecovery(Result latest, Predicate<Result> isRight)
+            throws SQLException, InterruptedException, NotCheckableException {
+        Result result = latest;
+        for (Duration left = Pace.RECOVERY; left.compareTo(Duration.ZERO) > 0; left = left.minus(Pace.SLICE)) {
+            long work = latest.background.latestWorkNanos();
+            pace.sleep(Pace.SLICE);
+            if (latest.background.latestWorkNanos() != work) {
+                pace.awaitQuiet(latest.background, BLOCKED);
+                result = new Result(latest.executions, readTables(), latest.background, latest.hasIntervened);
+                if (isRight.test(result)) {
+                    break;
+                }
             }
         }
+        return result;
     }
 
-    private Result resultOf(List<Execution> executions) throws SQLException {
-        return new Result(executions, start.readAgain().tablesSince(start));
+    private List<Table> readTables() throws SQLException {
+        return start.readAgain().tablesSince(start);
+    }
+
+    /** One experiment in progress. Its intervention applies to its first request, or to the background work. */
+    private final class Trial {
+        final List<Execution> executions = new ArrayList<>();
+        final Background background;
+        private final Intervention intervention;
+        private final boolean keepsStacks;
+
+        Trial(Intervention intervention, Care care) throws SQLException, NotCheckableException {
+            this.intervention = intervention;
+            keepsStacks = care == Care.CAREFUL;
+            pace.renewLimits();
+            start.restore();
+            service.clearCaches();
+            background = Background.begin(
+                    pace.routine(), intervention.point.inBackground() ? intervention : Intervention.none(), keepsStacks);
+        }
+
+        Execution send(Request request) {
+            boolean isTarget = executions.isEmpty() && !intervention.point.inBackground();
+            Execution execution = new Execution(isTarget ? intervention : Intervention.none(), keepsStacks);
+            executions.add(execution);
+            return background.add(execution).start(request);
+        }
+
+        /** Returns whether neither a request nor any background work has been active for the given time. */
+        boolean isIdle(Execution execution, Duration time) {
+            return System.nanoTime() - Math.max(execution.latestNanos(), background.latestWorkNanos()) >= time.toNanos();
+        }
+
+        boolean isBlocked(Execution execution) {
+            long limit = System.nanoTime() - BLOCKED.toNanos();
+            return (execution.isInStatement() && execution.latestNanos() < limit)
+                    || background.hasStatementFromBefore(limit);
+        }
+
+        Result result() throws SQLException {
+            return new Result(List.copyOf(executions), readTables(), background, intervention.hasHappened());
+        }
     }
 }

@@ -39,8 +39,9 @@ final class Database {
 
     /** The rows of a table, in no particular order. Each has a value for each of the table's columns. */
     record Rows(TableSchema table, List<List<@Nullable Object>> values) {
+        /** The rows of the {@link KeyTables} always count as the same, so they are neither restored nor compared. */
         boolean isSameAs(Rows other) {
-            return values.equals(other.values) || counts().equals(other.counts());
+            return KeyTables.contains(table.name()) || values.equals(other.values) || counts().equals(other.counts());
         }
 
         private Map<List<@Nullable Object>, Long> counts() {

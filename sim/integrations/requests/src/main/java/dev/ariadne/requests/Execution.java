@@ -3,61 +3,49 @@ package dev.ariadne.requests;
 import dev.ariadne.sim.suite.requests.Anomaly.Fault;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of a request. It lists the statements of the request's thread, and can hold or fail one of them. */
-final class Execution {
+/** One execution of a request. It lists the statements of the request's thread, and those of its background work. */
+final class Execution implements Tracer {
+    /** A request that takes longer never ends. */
+    static final Duration HANG = Duration.ofMinutes(2);
+
     /** The status of a request whose exception has reached the web server. */
     private static final int SERVER_ERROR = 500;
 
     private static final int FIRST_ERROR_STATUS = 400;
 
-    /** A request without a new statement for this time waits for a lock. A higher value would exceed H2's lock timeout of two seconds. */
-    private static final Duration BLOCKED = Duration.ofMillis(100);
-
-    private static final Duration HANG = Duration.ofMinutes(2);
     private static final ThreadLocal<@Nullable Execution> CURRENT = new ThreadLocal<>();
-
-    /** The time of the latest statement. No two statements have the same time, so that a report can order them. */
-    private static final AtomicLong LATEST_NANOS = new AtomicLong(Long.MIN_VALUE);
-
-    /** The treatment of one statement. */
-    record Intervention(Kind kind, int index) {
-        static final Intervention NONE = new Intervention(Kind.NONE, 0);
-
-        enum Kind {
-            NONE,
-            HOLD,
-            FAIL
-        }
-
-        boolean is(Kind other, int at) {
-            return kind == other && index == at;
-        }
-    }
 
     final List<Statement> statements = new CopyOnWriteArrayList<>();
 
-    /** Whether a statement is in progress. A data source that wraps another one passes each statement through two traced connections. */
-    boolean isInStatement;
+    /** The {@link Background} fills this list. */
+    final List<Statement> background = new CopyOnWriteArrayList<>();
 
     private final Intervention intervention;
     private final boolean keepsStacks;
-    private final CountDownLatch heldOrEnded = new CountDownLatch(1);
-    private final CountDownLatch released = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final long startNanos = System.nanoTime();
+    private volatile long latestNanos = startNanos;
+    private volatile boolean isInStatement;
+    private volatile boolean isFailing;
+    private volatile int commitsOfChanges;
     private volatile int status = SERVER_ERROR;
     private volatile String content = "";
     private volatile String exception = "";
-    private volatile boolean hasIntervened;
+
+    /** Creates the execution of a test's own request. */
+    Execution() {
+        this(Intervention.none(), /* keepsStacks= */ false);
+    }
 
     Execution(Intervention intervention, boolean keepsStacks) {
         this.intervention = intervention;
@@ -92,7 +80,7 @@ final class Execution {
                     } catch (Exception | AssertionError e) { // the stub of a test's mock may make an assertion
                         exception = rootOf(e).toString();
                     } finally {
-                        heldOrEnded.countDown();
+                        latestNanos = System.nanoTime();
                         ended.countDown();
                     }
                 },
@@ -106,60 +94,61 @@ final class Execution {
         return thrown.getCause() == null ? thrown : rootOf(thrown.getCause());
     }
 
-    /** Records a statement that is about to run, and returns whether it must fail instead. */
-    boolean before(String sql, boolean writes, boolean commits) throws InterruptedException {
-        int index = statements.size();
-        if (intervention.is(Intervention.Kind.HOLD, index)) {
-            hasIntervened = true;
-            heldOrEnded.countDown();
-            released.await();
-        }
-        boolean fails = intervention.is(Intervention.Kind.FAIL, index);
-        hasIntervened |= fails;
-        List<StackTraceElement> stack = keepsStacks ? List.of(new Throwable().getStackTrace()) : List.of();
-        long nanos = LATEST_NANOS.updateAndGet(latest -> Math.max(latest + 1, System.nanoTime()));
-        statements.add(new Statement(
-                nanos, sql, writes, commits, fails ? Fault.RESET : Fault.NONE, OptionalLong.empty(), false, stack));
-        return fails;
+    @Override
+    public boolean before(Step step) throws InterruptedException {
+        isFailing = intervention.beforeStatement();
+        latestNanos = System.nanoTime();
+        isInStatement = true;
+        return isFailing;
     }
 
-    void awaitHold() throws InterruptedException, NotCheckableException {
-        await(heldOrEnded);
+    @Override
+    public boolean after(Step step, Outcome outcome) {
+        isInStatement = false;
+        latestNanos = System.nanoTime();
+        boolean isLost = outcome.commitsChange() && intervention.afterCommit();
+        commitsOfChanges = commitsOfChanges + (outcome.commitsChange() ? 1 : 0);
+        Fault fault = isFailing ? Fault.RESET : isLost ? Fault.LOST_RESPONSE : Fault.NONE;
+        statements.add(outcome.of(step, fault, /* inBackground= */ false, keepsStacks));
+        return isLost;
     }
 
-    /** Waits until the request has ended, or is blocked by the request that is held. */
-    void awaitEndOrBlock() throws InterruptedException {
-        int known;
-        do {
-            known = statements.size();
-        } while (!ended.await(BLOCKED.toMillis(), TimeUnit.MILLISECONDS) && statements.size() > known);
+    /** Returns the time at which the latest statement has begun or ended, or at which the request has begun or ended. */
+    long latestNanos() {
+        return latestNanos;
     }
 
-    void release() {
-        released.countDown();
+    boolean isInStatement() {
+        return isInStatement;
+    }
+
+    /** The request must have ended. */
+    Duration duration() {
+        return Duration.ofNanos(latestNanos - startNanos);
+    }
+
+    boolean hasEnded() {
+        return ended.getCount() == 0;
     }
 
     Execution awaitEnd() throws InterruptedException, NotCheckableException {
-        await(ended);
+        if (!ended.await(HANG.toSeconds(), TimeUnit.SECONDS)) {
+            throw new NotCheckableException("A replayed request does not end.");
+        }
         return this;
     }
 
-    private static void await(CountDownLatch latch) throws InterruptedException, NotCheckableException {
-        if (!latch.await(HANG.toSeconds(), TimeUnit.SECONDS)) {
-            throw new NotCheckableException("A replayed request does not end.");
-        }
-    }
-
+    /** Returns whether the status is that of a success. The body may still report an error. */
     boolean isAcknowledged() {
         return status < FIRST_ERROR_STATUS;
     }
 
-    String content() {
-        return content;
+    int status() {
+        return status;
     }
 
-    boolean hasIntervened() {
-        return hasIntervened;
+    String content() {
+        return content;
     }
 
     /** Returns a phrase such as "returns 409". */
@@ -172,6 +161,22 @@ final class Execution {
         return IntStream.range(0, statements.size())
                 .filter(index -> statements.get(index).commits())
                 .boxed()
+                .toList();
+    }
+
+    /** Returns how many of those commits have changed a row. */
+    int commitsOfChanges() {
+        return commitsOfChanges;
+    }
+
+    boolean hasBackgroundWork() {
+        return background.stream().anyMatch(Statement::hasEffect);
+    }
+
+    /** Returns the statements of all its threads, in the order of their times. */
+    List<Statement> allStatements() {
+        return Stream.concat(statements.stream(), background.stream())
+                .sorted(Comparator.comparingLong(Statement::nanos))
                 .toList();
     }
 }

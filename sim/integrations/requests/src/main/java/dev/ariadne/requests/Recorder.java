@@ -66,7 +66,7 @@ public final class Recorder {
         CallId id = run.nextCallOf(request.endpoint());
         Start start = run.isSelected(id) ? readRows() : null;
         ConnectionUsage.takeUrls();
-        Execution original = new Execution(Execution.Intervention.NONE, /* keepsStacks= */ false);
+        Execution original = new Execution();
         try {
             original.perform(handler);
         } finally {

@@ -36,11 +36,6 @@ class SnapshotTest {
         public void clearCaches() {}
 
         @Override
-        public boolean hasGeneratedSchema() {
-            return false;
-        }
-
-        @Override
         public boolean isInTransaction() {
             return false;
         }

@@ -80,15 +80,18 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
 
     /** The ID does not depend on the test, so that one bug is one finding. */
     public FindingId id() {
-        return idOf(mismatch.difference().evidence());
+        return idOf(subject, mismatch.difference().evidence());
     }
 
     /** Returns the other IDs that version 0.7.0 may have given this anomaly. Users keep them in their accepted findings. */
     public List<FindingId> formerIds() {
-        return mismatch.formerEvidence().stream().map(this::idOf).toList();
+        return Stream.concat(Stream.of(mismatch.difference().evidence()), mismatch.formerEvidence().stream())
+                .map(evidence -> idOf(subject.withoutVersions(), evidence))
+                .filter(former -> !former.equals(id()))
+                .toList();
     }
 
-    private FindingId idOf(Evidence evidence) {
+    private static FindingId idOf(Subject subject, Evidence evidence) {
         return FindingId.of(GenericCheck.WRONG_DATA.title + " " + subject.text(), evidence.text());
     }
 

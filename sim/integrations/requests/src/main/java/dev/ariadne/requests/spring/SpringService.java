@@ -44,12 +44,6 @@ final class SpringService implements Service, BeanPostProcessor {
     private static final OptionalClass TRANSACTIONS =
             new OptionalClass("org.springframework.transaction.support.TransactionSynchronizationManager");
 
-    /** The properties with which JPA, Hibernate and EclipseLink generate a schema. */
-    private static final List<String> GENERATION = List.of(
-            "jakarta.persistence.schema-generation.database.action",
-            "hibernate.hbm2ddl.auto",
-            "eclipselink.ddl-generation");
-
     private final ConfigurableApplicationContext context;
 
     SpringService(ConfigurableApplicationContext context) {
@@ -152,14 +146,6 @@ final class SpringService implements Service, BeanPostProcessor {
                     JPA_CACHE.call(cache, "evictAll");
                     HIBERNATE_CACHE.call(cache, "evictAllRegions"); // also the results of queries
                 });
-    }
-
-    @Override
-    public boolean hasGeneratedSchema() {
-        return entityManagerFactories()
-                .flatMap(factory -> ENTITY_MANAGERS.call(factory, "getProperties").stream())
-                .flatMap(properties -> GENERATION.stream().map(name -> "" + ((Map<?, ?>) properties).get(name)))
-                .anyMatch(action -> action.matches("(?i).*(create|update).*"));
     }
 
     @Override

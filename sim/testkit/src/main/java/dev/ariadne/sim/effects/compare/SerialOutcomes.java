@@ -1,14 +1,13 @@
 package dev.ariadne.sim.effects.compare;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
-import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.effects.compare.Circumstances.Event;
 import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.ForeignKeys;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,16 +40,22 @@ public final class SerialOutcomes {
     /** The name of the order with only the first request. */
     public static final String A_ALONE = "A alone";
 
+    /** The name of the order in which the second request, which may be a copy, follows the first one. */
+    public static final String A_THEN_B = "A, then B";
+
     private static final int DIFFERENCES_SHOWN = 12;
 
     private final List<Table> start;
-    private final Schema schema;
+    private final boolean isOnH2;
 
     /** The changes of each sample of each order. A changed row counts negatively with its old values, and positively with its new ones. */
     private final Map<String, List<Counts>> samples = new LinkedHashMap<>();
 
     /** The changes of one request that is sent three times. They must not hide a column, because no experiment is compared with them. */
     private final List<Counts> repetitions = new ArrayList<>();
+
+    /** The tables that are not compared for a reason that the caller reports. */
+    private final Set<String> ignoredTables = new TreeSet<>();
 
     /** The changes of the compared experiments. */
     private final Set<Counts> experiments = new LinkedHashSet<>();
@@ -66,14 +70,6 @@ public final class SerialOutcomes {
     private @Nullable Masks masks;
 
     /**
-     * The differences between the database of a test and that of production.
-     *
-     * @param isOfH2 H2 does not lock the parent of a new row, so a race can violate a foreign key there
-     * @param isGenerated a generated schema often lacks unique constraints
-     */
-    public record Schema(boolean isOfH2, boolean isGenerated) {}
-
-    /**
      * Rows that equal those of no serial order.
      *
      * @param columns the columns that have wrong values, each with its current mask
@@ -86,21 +82,20 @@ public final class SerialOutcomes {
             @Nullable String excuse,
             List<Evidence> formerEvidence) {}
 
-    /**
-     * The facts about an experiment that can excuse its rows.
-     *
-     * @param statements the SQL of the first request, which suggests the purpose of a table and the columns of a missing constraint
-     * @param ordersIfRejected the orders that are permitted if a request with an unusual response was rejected, despite its status
-     * @param hasIgnoredFailure whether the service has acknowledged a request although one of its statements failed
-     */
-    public record Circumstances(List<String> statements, List<String> ordersIfRejected, boolean hasIgnoredFailure) {}
-
     private record Candidate(String order, Counts expected, RowDiff diff) {}
 
-    /** @param start every later list must have the same tables in the same order */
-    public SerialOutcomes(List<Table> start, Schema schema) {
+    /**
+     * @param start every later list must have the same tables in the same order
+     * @param isOnH2 H2 does not lock the parent of a new row, so a race can violate a foreign key there
+     */
+    public SerialOutcomes(List<Table> start, boolean isOnH2) {
         this.start = start;
-        this.schema = schema;
+        this.isOnH2 = isOnH2;
+    }
+
+    /** Excludes a table from all comparisons. This must precede the samples. */
+    public void ignore(String table) {
+        ignoredTables.add(table);
     }
 
     /** Adds the rows that a serial order has left. Each order needs two samples, so that its generated values differ. */
@@ -108,13 +103,13 @@ public final class SerialOutcomes {
         SimThread.simulate(() -> {
             samples.computeIfAbsent(order, any -> new ArrayList<>()).add(changesOf(end));
             masks = null;
-            if (schema.isOfH2) {
+            if (isOnH2) {
                 mostSerialOrphans = Math.max(mostSerialOrphans, countOrphans(end));
             }
         });
     }
 
-    /** Adds the rows that the first request has left when it was sent three times. They identify a toggle. */
+    /** Adds the rows that the first request has left when it succeeded three times. They identify a toggle, and a request that only sets values. */
     public void learnRepetition(List<Table> end) {
         SimThread.simulate(() -> {
             repetitions.add(changesOf(end));
@@ -123,7 +118,7 @@ public final class SerialOutcomes {
 
     /** Returns the tables whose compared values differ from the start. */
     public Set<String> changedTables(List<Table> end) {
-        return SimThread.simulate(() -> changesOf(end).map(masks()::apply).tables());
+        return SimThread.simulate(() -> changesOf(end).map(masks()::applyExactly).tables());
     }
 
     /** Returns the tables that are not compared, because no mask makes the samples of an order agree. */
@@ -148,7 +143,7 @@ public final class SerialOutcomes {
         return SimThread.simulate(() -> {
             Set<String> unstable = findUnstableTables();
             UnaryOperator<Counts> compared =
-                    changes -> changes.map(masks()::apply).filter(row -> !unstable.contains(row.table()));
+                    changes -> changes.map(masks()::applyExactly).filter(row -> !unstable.contains(row.table()));
             Counts unmasked = changesOf(end);
             experiments.add(unmasked);
             Counts actual = compared.apply(unmasked);
@@ -162,13 +157,15 @@ public final class SerialOutcomes {
                             .map(compared)
                             .map(expected -> new Candidate(order, expected, diff(expected, actual, unmasked))));
             Candidate closest = OrderRules.closest(candidates, Candidate::diff).orElseThrow();
-            if (closest.diff.lines.isEmpty() || (schema.isOfH2 && countOrphans(end) > mostSerialOrphans)) {
+            if (closest.diff.lines.isEmpty() || (isOnH2 && countOrphans(end) > mostSerialOrphans)) {
                 return Optional.empty();
             }
-            Optional<String> excuse = excuseOfOrder(actual, permitted, circumstances.ordersIfRejected, compared)
-                    .or(() -> excuseOfTables(closest.diff, end, circumstances));
+            TableRoles roles = rolesOf(circumstances, compared);
             return Optional.of(new Mismatch(
-                    describe(closest), wrongColumnsOf(closest.expected, actual), excuse.orElse(null), List.of()));
+                    describe(closest),
+                    wrongColumnsOf(closest.expected, actual),
+                    excuseOf(actual, permitted, circumstances, roles, compared).orElse(null),
+                    formerEvidenceOf(closest, actual, roles)));
         });
     }
 
@@ -194,55 +191,92 @@ public final class SerialOutcomes {
         return samples.getOrDefault(order, List.of()).stream();
     }
 
+    private TableRoles rolesOf(Circumstances circumstances, UnaryOperator<Counts> compared) {
+        List<String> statements = new ArrayList<>(circumstances.usual().own());
+        statements.addAll(circumstances.usual().background());
+        boolean hasOneRequest = samples.keySet().equals(Set.of(A_ALONE, A_THEN_B));
+        return new TableRoles(
+                start,
+                samples.values().stream().flatMap(List::stream).toList(),
+                hasOneRequest ? secondEffect(compared) : Counts.NONE,
+                masks()::applyExactly,
+                statements);
+    }
+
+    /** Returns the changes that the second request makes after the first one. */
+    private Counts secondEffect(UnaryOperator<Counts> compared) {
+        return compared.apply(firstSampleOf(A_THEN_B).minus(firstSampleOf(A_ALONE)));
+    }
+
+    private Counts firstSampleOf(String order) {
+        return samplesOf(order).findFirst().orElse(Counts.NONE);
+    }
+
     /** Says why the rows may be right although they equal no permitted order, if there is a reason. */
-    private Optional<String> excuseOfOrder(
-            Counts actual, List<String> permitted, List<String> ordersIfRejected, UnaryOperator<Counts> compared) {
-        Predicate<Counts> isActual =
-                sample -> compared.apply(sample).minus(actual).isEmpty();
-        if (ordersIfRejected.stream().flatMap(this::samplesOf).anyMatch(isActual)) {
-            return Optional.of("the response of the request without an effect may report an error despite its status");
+    private Optional<String> excuseOf(
+            Counts actual,
+            List<String> permitted,
+            Circumstances circumstances,
+            TableRoles roles,
+            UnaryOperator<Counts> compared) {
+        Map<String, List<String>> reasonsByOrder = new LinkedHashMap<>();
+        permitted.forEach(order -> reasonsByOrder.put(order, List.of()));
+        for (String order : circumstances.ordersIfRejected()) {
+            reasonsByOrder.putIfAbsent(
+                    order, List.of("the response of the request without an effect may report an error despite its status"));
         }
-        // Two racing toggles, such as two likes in Iced Latte, count as one. A lost addition also equals a single
-        // request, but a third addition does not restore that result.
-        if (samplesOf(A_ALONE).anyMatch(isActual) && repetitions.stream().anyMatch(isActual)) {
+        if (circumstances.event().isOfCopies()) {
+            whyCopiesMayCountOnce(circumstances.event(), roles, compared)
+                    .ifPresent(reason -> reasonsByOrder.putIfAbsent(A_ALONE, List.of(reason)));
+        }
+        return reasonsByOrder.entrySet().stream()
+                .flatMap(order -> new HarmlessDifferences(
+                                roles, circumstances, compared.apply(firstSampleOf(order.getKey())), actual)
+                        .explain()
+                        .map(reasons -> Stream.concat(order.getValue().stream(), reasons.stream()).toList())
+                        .stream())
+                .min(Comparator.comparingInt(List::size))
+                .map(reasons -> String.join(", and ", reasons));
+    }
+
+    /** A lost addition also leaves the rows of a single request, but a third addition neither restores nor keeps the rows. */
+    private Optional<String> whyCopiesMayCountOnce(Event event, TableRoles roles, UnaryOperator<Counts> compared) {
+        if (repetitions.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<Column> versions = event == Event.RACE_OF_IDEMPOTENT_COPIES ? roles.versions : Set.of();
+        UnaryOperator<Counts> data = changes -> compared.apply(changes)
+                .filter(row -> !roles.logs.contains(row.table()))
+                .map(row -> TableRoles.without(versions, row));
+        Counts once = data.apply(firstSampleOf(A_ALONE));
+        Counts twice = data.apply(firstSampleOf(A_THEN_B));
+        Counts threeTimes = data.apply(repetitions.get(0));
+        if (threeTimes.equals(once) && !twice.equals(once)) { // as with two likes in Iced Latte
             return Optional.of("a repetition undoes the request, and a double click may count once");
         }
-        // Klaw derives its keys from the restored rows, so they do not vary between equal runs as other generated keys
-        // do.
-        if (permitted.stream()
-                .flatMap(this::samplesOf)
-                .anyMatch(sample -> isRenumbering(compared.apply(sample), actual))) {
-            return Optional.of("only the keys of new rows differ");
-        }
-        return Optional.empty();
+        // A stock of two also stops changing after two requests, so the second request must not change a number.
+        boolean onlyReplacesTexts = diff(once, twice, Counts.NONE).changes().stream()
+                .allMatch(change -> !change.column().isEmpty()
+                        && !change.before().equals("null")
+                        && !StoredRow.IS_NUMBER.test(change.after()));
+        return threeTimes.equals(twice) && onlyReplacesTexts
+                ? Optional.of("the request only sets values, and a double click may count once")
+                : Optional.empty();
     }
 
-    /** Returns whether rows differ only in new keys. Each column must keep its number of distinct values, or else a key has become a duplicate. */
-    private boolean isRenumbering(Counts expected, Counts actual) {
-        return expected.minus(actual).map(this::withoutNewKey).isEmpty()
-                && countValues(expected).equals(countValues(actual));
-    }
-
-    /** Counts the distinct values of each column in the new and the changed rows. */
-    private static Multiset<String> countValues(Counts changes) {
-        SetMultimap<String, String> values = LinkedHashMultimap.create();
-        changes.positive()
-                .rows()
-                .forEach(row -> row.cells().forEach((column, value) -> values.put(row.table() + "." + column, value)));
-        return values.keys();
-    }
-
-    /** Omits the numbers in a primary key that did not exist at the start, unless they refer to another row. */
-    private Row withoutNewKey(Row row) {
-        Table old = start.stream()
-                .filter(table -> table.name().equals(row.table()))
-                .findFirst()
-                .orElseThrow();
-        return row.withCells(column -> !old.key().contains(column)
-                || !StoredRow.IS_NUMBER.test(row.wholeValueOf(column))
-                || old.foreignKeys().stream().anyMatch(key -> key.columns().contains(column))
-                || old.rows().stream()
-                        .anyMatch(other -> row.wholeValueOf(column).equals(other.get(column))));
+    private List<Evidence> formerEvidenceOf(Candidate closest, Counts actual, TableRoles roles) {
+        Set<Column> generated = Sets.union(roles.allocators, roles.allocated);
+        Set<Set<Column>> omitted = new LinkedHashSet<>(List.of(generated, roles.versions, Sets.union(generated, roles.versions)));
+        roles.versions.forEach(version -> omitted.add(Set.of(version)));
+        return omitted.stream()
+                .map(columns -> diff(
+                                closest.expected.map(row -> TableRoles.without(columns, row)),
+                                actual.map(row -> TableRoles.without(columns, row)),
+                                Counts.NONE)
+                        .evidence())
+                .filter(evidence -> !evidence.equals(Evidence.NONE) && !evidence.equals(closest.diff.evidence()))
+                .distinct()
+                .toList();
     }
 
     private Masks masks() {
@@ -269,7 +303,7 @@ public final class SerialOutcomes {
     private Set<String> findUnstableTables() {
         Set<String> tables = new TreeSet<>();
         for (List<Counts> group : samples.values()) {
-            tables.addAll(OrderRules.varyingTables(Lists.transform(group, sample -> sample.map(masks()::apply))));
+            tables.addAll(OrderRules.varyingTables(Lists.transform(group, sample -> sample.map(masks()::applyExactly))));
         }
         return tables;
     }
@@ -278,7 +312,7 @@ public final class SerialOutcomes {
         Counts changes = Counts.NONE;
         for (int index = 0; index < start.size(); index++) {
             Table table = end.get(index);
-            if (!table.equals(start.get(index))) {
+            if (!table.equals(start.get(index)) && !ignoredTables.contains(table.name())) {
                 Multiset<Map<String, String>> before =
                         LinkedHashMultiset.create(start.get(index).rows());
                 Multiset<Map<String, String>> after = LinkedHashMultiset.create(table.rows());
@@ -304,10 +338,7 @@ public final class SerialOutcomes {
 
     /** Returns the primary key of a masked row in parentheses, or an empty string. */
     private String keyOf(Row masked, Counts unmasked) {
-        Row whole = unmasked.rows()
-                .filter(row -> masks().apply(row).equals(masked))
-                .findFirst()
-                .orElse(masked);
+        Row whole = unmasked.rows().filter(row -> masks().applyExactly(row).equals(masked)).findFirst().orElse(masked);
         List<String> cells = start.stream()
                 .filter(table -> table.name().equals(whole.table()))
                 .flatMap(table -> table.key().stream())
@@ -332,38 +363,6 @@ public final class SerialOutcomes {
             }
         }
         return orphans;
-    }
-
-    /** Says why the tables of a difference may be right, if there is a reason. */
-    private Optional<String> excuseOfTables(RowDiff diff, List<Table> end, Circumstances circumstances) {
-        List<String> statements = circumstances.statements;
-        if (!diff.tables(RowDiff.Kind.MISSING, RowDiff.Kind.CHANGED).isEmpty()) {
-            return Optional.empty();
-        }
-        Set<String> extra = diff.tables(RowDiff.Kind.EXTRA);
-        if (!schema.isGenerated) {
-            return Optional.empty();
-        }
-        List<MissingConstraint> constraints = new ArrayList<>();
-        for (int index = 0; index < start.size(); index++) {
-            Table table = end.get(index);
-            if (extra.contains(table.name())) {
-                Counts old =
-                        countsOf(table, HashMultiset.create(start.get(index).rows()));
-                Counts actual = countsOf(table, LinkedHashMultiset.create(table.rows()));
-                Stream<Counts> legal = Stream.concat(
-                                Stream.of(Counts.NONE),
-                                samples.values().stream().flatMap(List::stream))
-                        .map(changes ->
-                                old.plus(changes.filter(row -> row.table().equals(table.name()))));
-                MissingConstraint.find(actual, actual.minus(old).positive(), legal.toList(), statements)
-                        .ifPresent(constraints::add);
-            }
-        }
-        return constraints.isEmpty()
-                ? Optional.empty()
-                : Optional.of("the schema of this test is generated, and may lack the constraint "
-                        + MissingConstraint.describe(constraints));
     }
 
     private static Difference describe(Candidate closest) {

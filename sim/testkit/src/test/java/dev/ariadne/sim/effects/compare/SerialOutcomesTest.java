@@ -6,7 +6,6 @@ import com.google.common.base.Splitter;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
-import dev.ariadne.sim.effects.compare.SerialOutcomes.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SerialOutcomesTest {
     private static final Table.ForeignKey OWNER = new Table.ForeignKey(List.of("owner"), "person", List.of("id"));
+
+    private static final Circumstances RACE = new Circumstances(
+            Circumstances.Event.RACE,
+            new Circumstances.Statements(List.of("select colour from badge"), List.of()),
+            List.of(),
+            List.of());
 
     @BeforeAll
     static void installAgent() {
@@ -35,26 +40,25 @@ class SerialOutcomesTest {
                 Table.of(table, badges).withForeignKeys(List.of(OWNER)));
     }
 
-    private static Optional<Mismatch> compare(String table, Schema schema, List<Table> actual) {
-        SerialOutcomes outcomes = new SerialOutcomes(rows(table, true), schema);
+    private static Optional<Mismatch> compare(String table, boolean isOnH2, List<Table> actual) {
+        SerialOutcomes outcomes = new SerialOutcomes(rows(table, true), isOnH2);
         outcomes.learn("A", rows(table, true, 1));
         outcomes.learn("A", rows(table, true, 2));
         return outcomes.compare(
                 actual,
                 List.of("A"),
-                new SerialOutcomes.Circumstances(
-                        List.of("select b.colour from badge b where b.owner = ? and b.name = ?"), List.of(), false));
+                RACE);
     }
 
     @Test
     void generated_keys_and_times_are_not_compared() {
-        assertThat(compare("badge", new Schema(false, false), rows("badge", true, 3)))
+        assertThat(compare("badge", false, rows("badge", true, 3)))
                 .isEmpty();
     }
 
     @Test
     void duplicate_is_wrong_data() {
-        Mismatch mismatch = compare("badge", new Schema(true, false), rows("badge", true, 3, 4))
+        Mismatch mismatch = compare("badge", true, rows("badge", true, 3, 4))
                 .orElseThrow();
 
         assertThat(mismatch.excuse()).isNull();
@@ -62,31 +66,23 @@ class SerialOutcomesTest {
     }
 
     @Test
-    void duplicate_in_a_generated_schema_has_an_excuse_that_names_the_constraint() {
-        Mismatch mismatch = compare("badge", new Schema(true, true), rows("badge", true, 3, 4))
-                .orElseThrow();
-
-        assertThat(mismatch.excuse()).contains("UNIQUE badge (name, owner)");
-    }
-
-    @Test
     void violation_of_a_declared_foreign_key_is_discarded_only_on_h2() {
-        assertThat(compare("badge", new Schema(true, false), rows("badge", false, 3)))
+        assertThat(compare("badge", true, rows("badge", false, 3)))
                 .isEmpty();
-        assertThat(compare("badge", new Schema(false, false), rows("badge", false, 3)))
+        assertThat(compare("badge", false, rows("badge", false, 3)))
                 .isPresent();
     }
 
     @Test
     void orphan_that_a_serial_order_also_leaves_does_not_hide_a_mismatch_on_h2() {
-        SerialOutcomes outcomes = new SerialOutcomes(rows("badge", false), new Schema(true, false));
+        SerialOutcomes outcomes = new SerialOutcomes(rows("badge", false), true);
         outcomes.learn("A", rows("badge", false, 1, 2));
         outcomes.learn("A", rows("badge", false, 3, 4));
 
         assertThat(outcomes.compare(
                         rows("badge", false, 5),
                         List.of("A"),
-                        new SerialOutcomes.Circumstances(List.of(), List.of(), false)))
+                        RACE))
                 .isPresent();
     }
 
@@ -102,7 +98,7 @@ class SerialOutcomesTest {
     }
 
     private static SerialOutcomes learned(String start, String first, String second) {
-        SerialOutcomes outcomes = new SerialOutcomes(tickets(start), new Schema(false, false));
+        SerialOutcomes outcomes = new SerialOutcomes(tickets(start), false);
         outcomes.learn("A", tickets(first));
         outcomes.learn("A", tickets(second));
         return outcomes;
@@ -110,7 +106,7 @@ class SerialOutcomesTest {
 
     private static Optional<Mismatch> compareTickets(SerialOutcomes outcomes, String actual) {
         return outcomes.compare(
-                tickets(actual), List.of("A"), new SerialOutcomes.Circumstances(List.of(), List.of(), false));
+                tickets(actual), List.of("A"), RACE);
     }
 
     @ParameterizedTest
@@ -160,7 +156,7 @@ class SerialOutcomesTest {
 
     @Test
     void table_that_differs_between_equal_serial_runs_is_named_and_not_compared() {
-        SerialOutcomes outcomes = new SerialOutcomes(rows("badge", true), new Schema(false, false));
+        SerialOutcomes outcomes = new SerialOutcomes(rows("badge", true), false);
         outcomes.learn("A", rows("badge", true, 1));
         outcomes.learn("A", rows("badge", true));
 
@@ -168,7 +164,7 @@ class SerialOutcomesTest {
         assertThat(outcomes.compare(
                         rows("badge", true, 2, 3),
                         List.of("A"),
-                        new SerialOutcomes.Circumstances(List.of(), List.of(), false)))
+                        RACE))
                 .isEmpty();
     }
 }
