@@ -342,7 +342,7 @@ class RequestsModeTest {
     @CsvSource({
         "Promotion, The rows of course cannot be compared",
         "Raffle, The values of course.points cannot be compared",
-        "Invoice, Another thread writes"
+        "Invoice, another finding occurs"
     })
     void change_that_only_hides_a_bug_is_not_verified(String example, String reason) throws ClassNotFoundException {
         Class<?> tests = Class.forName("school.Examples$" + example);

@@ -27,6 +27,7 @@ final class Bench {
     private final RequestRun run;
     private final Service service;
     private final Snapshot start;
+    private List<Execution> latestExecutions = List.of();
 
     /** Most experiments are quick. A careful one confirms a difference and supplies its report. */
     enum Care {
@@ -161,6 +162,11 @@ final class Bench {
         return result;
     }
 
+    /** Returns whether a request of the latest experiment has not ended. It may hold locks that later tests need. */
+    boolean hasRunningRequest() {
+        return !latestExecutions.stream().allMatch(Execution::hasEnded);
+    }
+
     private List<Table> readTables() throws SQLException {
         return start.readAgain().tablesSince(start);
     }
@@ -175,6 +181,7 @@ final class Bench {
         Trial(Intervention intervention, Care care) throws SQLException, NotCheckableException {
             this.intervention = intervention;
             keepsStacks = care == Care.CAREFUL;
+            latestExecutions = executions;
             pace.renewLimits();
             start.restore();
             service.clearCaches();

@@ -42,6 +42,9 @@ final class Explorer {
             experiment(neighbours);
         } finally {
             Background.end();
+            if (bench.hasRunningRequest()) {
+                run.markBroken();
+            }
         }
         if (bench.pace.hasEndlessWork()) {
             coverage.gaps.add("Its background work does not stop writing, so its rows may have been compared too early.");
@@ -110,7 +113,8 @@ final class Explorer {
     private void injectFaults(Result first) throws SQLException, InterruptedException, NotCheckableException {
         pairWith(request).injectFaults();
         if (first.hasBackgroundWork() && !bench.probe(request).hasBackgroundWork()) {
-            coverage.gaps.add("After a failed commit, its background work no longer runs, so later calls lack it too.");
+            coverage.gaps.add("After a failed commit, its background work no longer runs, so the later faults have missed it.");
+            run.markBroken();
         }
     }
 

@@ -104,8 +104,11 @@ final class Pair {
         if (hasIntervened) {
             List<ColumnMask> masks = oracle.outcomes.lossyMasks();
             coverage.comparisons.add(new Comparison(subject, !a.equals(b), masks, List.copyOf(excused)));
-            masks.forEach(mask -> coverage.gaps.add("The values of " + mask.column()
-                    + " are not compared exactly, because they differ between equal serial runs."));
+            List<String> masked = oracle.outcomes.maskedValues();
+            if (!masked.isEmpty()) {
+                coverage.gaps.add("The values of " + String.join(", ", masked)
+                        + " are not compared exactly, because they differ between equal serial runs.");
+            }
             oracle.routineTables.forEach(table -> coverage.gaps.add(
                     "The rows of " + table + " are not compared, because the service changes them without any request."));
         }

@@ -118,7 +118,7 @@ public final class SerialOutcomes {
 
     /** Returns the tables whose compared values differ from the start. */
     public Set<String> changedTables(List<Table> end) {
-        return SimThread.simulate(() -> changesOf(end).map(masks()::applyExactly).tables());
+        return SimThread.simulate(() -> changesOf(end).map(masks()::apply).tables());
     }
 
     /** Returns the tables that are not compared, because no mask makes the samples of an order agree. */
@@ -138,12 +138,30 @@ public final class SerialOutcomes {
         });
     }
 
+    /** Returns the columns of those masks for a summary. It omits keys and UUIDs, which differ between equal runs of nearly every service. */
+    public List<String> maskedValues() {
+        List<ColumnMask> lossy = lossyMasks();
+        return SimThread.simulate(() -> {
+            Set<String> keys = new TreeSet<>();
+            for (Table table : start) {
+                Stream.concat(table.key().stream(), table.foreignKeys().stream().flatMap(key -> key.columns().stream()))
+                        .forEach(column -> keys.add(new Column(table.name(), column).place()));
+            }
+            firstSampleOf(A_ALONE).rows().forEach(row -> row.cells().forEach((column, value) -> {
+                if (StoredRow.IS_UUID.test(value)) {
+                    keys.add(new Column(row.table(), column).place());
+                }
+            }));
+            return lossy.stream().map(ColumnMask::column).filter(column -> !keys.contains(column)).toList();
+        });
+    }
+
     /** Returns the difference from the closest of the permitted orders, or nothing if the rows are right. */
     public Optional<Mismatch> compare(List<Table> end, List<String> permitted, Circumstances circumstances) {
         return SimThread.simulate(() -> {
             Set<String> unstable = findUnstableTables();
             UnaryOperator<Counts> compared =
-                    changes -> changes.map(masks()::applyExactly).filter(row -> !unstable.contains(row.table()));
+                    changes -> changes.map(masks()::apply).filter(row -> !unstable.contains(row.table()));
             Counts unmasked = changesOf(end);
             experiments.add(unmasked);
             Counts actual = compared.apply(unmasked);
@@ -199,7 +217,7 @@ public final class SerialOutcomes {
                 start,
                 samples.values().stream().flatMap(List::stream).toList(),
                 hasOneRequest ? secondEffect(compared) : Counts.NONE,
-                masks()::applyExactly,
+                masks()::apply,
                 statements);
     }
 
@@ -303,7 +321,7 @@ public final class SerialOutcomes {
     private Set<String> findUnstableTables() {
         Set<String> tables = new TreeSet<>();
         for (List<Counts> group : samples.values()) {
-            tables.addAll(OrderRules.varyingTables(Lists.transform(group, sample -> sample.map(masks()::applyExactly))));
+            tables.addAll(OrderRules.varyingTables(Lists.transform(group, sample -> sample.map(masks()::apply))));
         }
         return tables;
     }
@@ -338,7 +356,7 @@ public final class SerialOutcomes {
 
     /** Returns the primary key of a masked row in parentheses, or an empty string. */
     private String keyOf(Row masked, Counts unmasked) {
-        Row whole = unmasked.rows().filter(row -> masks().applyExactly(row).equals(masked)).findFirst().orElse(masked);
+        Row whole = unmasked.rows().filter(row -> masks().apply(row).equals(masked)).findFirst().orElse(masked);
         List<String> cells = start.stream()
                 .filter(table -> table.name().equals(whole.table()))
                 .flatMap(table -> table.key().stream())
