@@ -120,6 +120,7 @@ class ErrorsWithStatus200Test {
                 .post("/{id}", "");
 
         private String[] ignored = {};
+        private boolean checksEffects = true;
 
         private void run(Sim sim, boolean killsApp) {
             Machine db = sim.server("db", () -> {
@@ -129,7 +130,9 @@ class ErrorsWithStatus200Test {
                     .readyOnPort(8080);
             Machine app = sim.server("app", orders::serve).readyOnPort(8080);
             Workload load = sim.workload("user", script).threads(1).recoveringWithin(Duration.ofSeconds(30));
-            load.checkingEffects().observing(orders::tables).ignoring(ignored);
+            if (checksEffects) {
+                load.checkingEffects().observing(orders::tables).ignoring(ignored);
+            }
             Faults kills = Faults.of(FaultKind.KILL).during(Duration.ofSeconds(4));
             sim.run(killsApp ? kills.on(db, app) : kills.on(db));
         }
@@ -173,6 +176,19 @@ class ErrorsWithStatus200Test {
         }
 
         @SimTest(seeds = 3)
+        void final_check(Sim sim) {
+            checksEffects = false;
+            script.afterRecovery().get("/{id}").expectJson("/data/state", "open");
+            run(sim, false);
+        }
+
+        @SimTest(seeds = 3)
+        void final_check_with_usual_body(Sim sim) {
+            orders.duringOutage = "{\"code\":200,\"msg\":null,\"data\":\"70000\"}";
+            final_check(sim);
+        }
+
+        @SimTest(seeds = 3)
         void no_recovery(Sim sim) {
             orders.staysBroken = true;
             run(sim, false);
@@ -193,7 +209,7 @@ class ErrorsWithStatus200Test {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one_body_for_errors_and_repetitions", "success_that_changes_its_form"})
+    @ValueSource(strings = {"one_body_for_errors_and_repetitions", "success_that_changes_its_form", "final_check"})
     void correct_service_passes(String sample) {
         assertThat(SAMPLES.failures(sample, "shrink=0")).isEmpty();
     }
@@ -202,6 +218,12 @@ class ErrorsWithStatus200Test {
     @ValueSource(strings = {"usual_body", "success_with_a_warning", "replayed_response"})
     void lost_write_fails(String sample) {
         assertThat(SAMPLES.report(sample, "failures=1", "shrink=0")).contains("Wrong data", "orders");
+    }
+
+    @Test
+    void lost_write_fails_the_final_check() {
+        assertThat(SAMPLES.report("final_check_with_usual_body", "failures=1", "shrink=0"))
+                .contains("The service had acknowledged the writes");
     }
 
     @Test

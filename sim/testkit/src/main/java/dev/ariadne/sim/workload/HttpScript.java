@@ -122,7 +122,8 @@ public final class HttpScript implements Workload.Setup {
 
     /**
      * Makes the previous request a login that all operations share. It runs before the load. If a request later gets the status 401 or is redirected
-     * to the login page, the script repeats the login and then that request. Call this method after each request of a login that has several.
+     * to the login page, the script repeats the login and then that request. After a restart, the status 403 or an unusual body also repeats the login.
+     * Call this method after each request of a login that has several.
      */
     public HttpScript asLogin() {
         builder.asLogin();
@@ -190,6 +191,8 @@ public final class HttpScript implements Workload.Setup {
      * Repeats the previous request until its response is right, for a service that is eventually consistent. The operation fails after ten
      * seconds. The run fails if the response stays wrong without faults for three quarters of the {@linkplain Workload#recoveringWithin recovery
      * limit}.
+     *
+     * <p>Use it also for a request that fails until a listener has handled an earlier one. Later operations then wait before that request.
      */
     public HttpScript eventually() {
         builder.eventually();

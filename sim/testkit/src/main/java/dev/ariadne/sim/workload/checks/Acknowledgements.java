@@ -220,9 +220,14 @@ public final class Acknowledgements {
         String names = unusualSteps.elementSet().stream()
                 .map(step -> requests.get(step).name())
                 .collect(Collectors.joining(", "));
-        String text = "the outcome of " + Quantities.count(unusualSteps.size(), "response") + " to " + names
+        return gapOf(load, unusualSteps.size(), names);
+    }
+
+    /** Returns nothing if the count of unusual responses is 0. */
+    public static Optional<Gap> gapOf(Load load, int count, String requests) {
+        String text = "the outcome of " + Quantities.count(count, "response") + " to " + requests
                 + " in one run, because the status was that of a success but the body was not";
         return Optional.of(new Gap(Gap.Kind.UNOBSERVED_DATA, "unusual responses of " + load.name(), text))
-                .filter(any -> !unusualSteps.isEmpty());
+                .filter(any -> count > 0);
     }
 }

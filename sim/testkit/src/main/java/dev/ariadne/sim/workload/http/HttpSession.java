@@ -27,6 +27,8 @@ final class HttpSession implements SessionValues {
 
     private static final int LOGINS_MAX = 3;
 
+    final String id;
+
     /** The names of the shared values that this session must not use. */
     final Set<String> hidden = new TreeSet<>();
 
@@ -36,7 +38,6 @@ final class HttpSession implements SessionValues {
 
     private final SharedSession shared;
     private final Script script;
-    private final String id;
     private final Map<String, Saved> saved = new LinkedHashMap<>();
 
     /** Has one element for each attempt of a write that may have taken effect. */

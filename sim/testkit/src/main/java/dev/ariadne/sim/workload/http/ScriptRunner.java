@@ -12,6 +12,7 @@ import dev.ariadne.sim.workload.checks.Acknowledgements.Verdict;
 import dev.ariadne.sim.workload.checks.RequestSender;
 import dev.ariadne.sim.workload.http.RunContext.Moment;
 import dev.ariadne.sim.workload.http.ScriptRequest.Mismatch;
+import dev.ariadne.sim.workload.http.UnusualWrites.Attempt;
 import dev.ariadne.sim.workload.load.Load;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,7 @@ public final class ScriptRunner {
     private final Excuses excuses;
     private final SharedSession shared;
     private final BackgroundWaits waits;
+    private final UnusualWrites unusualWrites = new UnusualWrites();
     private final Map<String, Progress> operations = new LinkedHashMap<>();
 
     /** The responses of the current final check since its last write. All operations can share one response for a listing. */
@@ -96,6 +99,12 @@ public final class ScriptRunner {
             this.instance = instance;
             this.session = session;
         }
+
+        /** Excludes the operation from the final check. */
+        void forget() {
+            isForgotten = true;
+            isPending = false;
+        }
     }
 
     /** Sends the requests that precede the load. */
@@ -135,6 +144,10 @@ public final class ScriptRunner {
 
     /** Sends the final requests and decides the pending reads. Only the test's thread may call this, after the load has ended. */
     public void runFinalRequests(Load load) {
+        List<String> unusual = unusualWrites.find();
+        unusual.stream().flatMap(id -> Stream.ofNullable(operations.get(id))).forEach(Progress::forget);
+        Acknowledgements.gapOf(load, unusual.size(), "writes")
+                .ifPresent(load.harness().alarms().remarks::add);
         new FinalRequests(load, this).run();
     }
 
@@ -236,6 +249,7 @@ public final class ScriptRunner {
                         waits.extend(progress.next, waited, sent.time() - start);
                     }
                     succeeded(request, response, progress);
+                    noteWrite(request, response, progress, isRepeated);
                     waits.awaitWorkBefore(progress.next + 1); // a race that follows needs that work too
                     return;
                 } else if (request.mayBeTruncated(response) && context.hasRestartedSince(sent)) {
@@ -340,6 +354,15 @@ public final class ScriptRunner {
         }
     }
 
+    /** A response that has the content that the test requires is a success in any case. */
+    private void noteWrite(ScriptRequest request, Response response, Progress progress, boolean isRepeated) {
+        if (script.isDurable && !shared.checksEffects && request.isWrite() && !request.identifiesBody) {
+            Attempt first = context.isCalm() ? Attempt.FIRST_WITHOUT_FAULTS : Attempt.FIRST;
+            SimThread.simulate(() -> unusualWrites.add(
+                    progress.session.id, progress.next, isRepeated ? Attempt.REPEATED : first, response.body()));
+        }
+    }
+
     /** Throws the assertion if a response is wrong. Otherwise returns the exception of an ordinary failure. */
     private IOException rejected(
             ScriptRequest request, Response response, Mismatch mismatch, Progress progress, boolean isRepeated) {
@@ -420,10 +443,7 @@ public final class ScriptRunner {
 
     /** The sessions remain, because the check of effects may still read these operations. */
     void forgetOperations() {
-        for (Progress progress : operations.values()) {
-            progress.isForgotten = true;
-            progress.isPending = false;
-        }
+        operations.values().forEach(Progress::forget);
     }
 
     boolean needsFinalCheck() {
@@ -491,15 +511,15 @@ public final class ScriptRunner {
         }
     }
 
-    private interface Attempt {
+    private interface Requests {
         void run() throws IOException, InterruptedException;
     }
 
-    private void repeat(Duration limit, Attempt attempt) throws IOException, InterruptedException {
+    private void repeat(Duration limit, Requests requests) throws IOException, InterruptedException {
         long deadline = now() + limit.toNanos();
         for (long millis = POLL_MILLIS; ; millis = Math.min(2 * millis, FINAL_POLL_MILLIS_MAX)) {
             try {
-                attempt.run();
+                requests.run();
                 return;
             } catch (IOException e) {
                 if (now() >= deadline) {
