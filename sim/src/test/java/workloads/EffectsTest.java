@@ -59,14 +59,14 @@ class EffectsTest {
             run(sim, this::scheduleWithLock);
         }
 
-        /** Two racing copies both raise the version.  */
+        /** The second of two racing copies updates the new row, and raises its version. */
         @SimTest(seeds = 1, strict = true)
         void versioned(Sim sim) {
             Map<String, Integer> versions = new ConcurrentSkipListMap<>();
             Workload.Operation operation = id -> {
                 if (!versions.containsKey(id)) {
                     Thread.sleep(1);
-                    versions.merge(id, 1, Integer::sum);
+                    versions.merge(id, 0, (old, any) -> old + 1);
                 }
             };
             DataStore store = () -> List.of(Table.of(

@@ -138,7 +138,10 @@ final class Additions {
         boolean isLate = specification.learned.lateTables.contains(row.table());
         boolean isCounter = specification.counters().contains(column);
         if (KnownStates.isLower(before, after)) {
-            return isCounter || occasion != Occasion.NO_FAULT;
+            // A number that is always zero cannot be an amount that a race has added twice.
+            return isCounter
+                    || occasion != Occasion.NO_FAULT
+                    || states.valuesOf(column).equals(Set.of("0"));
         } else if (KnownStates.isLower(after, before)) {
             // Background work may combine several writes, and a recovery may skip a state.
             return (isCounter && isLate)

@@ -216,6 +216,8 @@ class DeviationsTest {
         "0, 10, 20, FAULTS, NOT_COMPARED",
         "0, 10, 20, NONE, FAILURE",
         "0, 1, 2, NONE, NOT_COMPARED",
+        "0, 0, 1, NONE, NOT_COMPARED",
+        "1, 1, 2, NONE, FAILURE",
         "0, 1, 0, FAULTS, FAILURE",
         "0, 2, 1, FAULTS, FAILURE",
         "100, 90, 80, FAULTS, FAILURE",
