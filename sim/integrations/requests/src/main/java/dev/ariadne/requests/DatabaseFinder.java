@@ -28,17 +28,16 @@ final class DatabaseFinder {
      *
      * @param transactions the connections to use for some URLs, because their locks could block another connection
      */
-    static List<Database> allOf(Service service, Map<String, Connection> transactions)
+    static List<Database> allOf(List<DataSource> sources, Map<String, Connection> transactions)
             throws SQLException, NotCheckableException {
         DatabaseFinder finder = new DatabaseFinder();
-        for (DataSource source : service.dataSources()) {
+        for (DataSource source : sources) {
             try (Connection connection = source.getConnection()) {
                 String url = ConnectionUsage.urlOf(connection);
                 finder.sourcesByUrl.putIfAbsent(url, source);
                 finder.assignedCatalogs.add(List.of(serverOf(url), String.valueOf(connection.getCatalog())));
             }
         }
-        Set<String> excluded = service.keyReservationTables();
         List<Database> all = new ArrayList<>();
         for (Map.Entry<String, DataSource> entry : finder.sourcesByUrl.entrySet()) {
             try (Connection own = entry.getValue().getConnection()) {
@@ -47,10 +46,7 @@ final class DatabaseFinder {
                 Dialect dialect = Dialect.of(connection.getMetaData());
                 String prefix = all.isEmpty() ? "" : "db" + (all.size() + 1) + ".";
                 List<TableSchema> tables =
-                        TableSchema.allOf(connection, dialect, finder.catalogsOf(connection, dialect, url), prefix)
-                                .stream()
-                                .filter(table -> !excluded.contains(table.name().replaceFirst(".*\\.", "")))
-                                .toList();
+                        TableSchema.allOf(connection, dialect, finder.catalogsOf(connection, dialect, url), prefix);
                 all.add(new Database(entry.getValue(), url, dialect, tables));
             }
         }

@@ -35,9 +35,7 @@ public final class Recorder {
         Snapshot rows() throws NotCheckableException;
     }
 
-    /**
-     * @param urls the databases that the thread of the original request has used
-     */
+    /** @param urls the databases that the thread of the original request has used */
     private record Selected(Start start, Set<String> urls) {}
 
     /** @param run exists only on a simulated machine, so nothing is ever recorded or replayed on a plain JVM */

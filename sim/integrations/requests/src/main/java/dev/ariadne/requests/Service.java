@@ -1,7 +1,6 @@
 package dev.ariadne.requests;
 
 import java.util.List;
-import java.util.Set;
 import javax.sql.DataSource;
 
 /** The parts of a running application that a replay needs. */
@@ -11,12 +10,6 @@ public interface Service {
 
     /** Returns the names of the components that the test has replaced with mocks. */
     List<String> mocks();
-
-    /**
-     * Returns the unqualified names, in lower case, of the tables from which an object mapper reserves ranges of keys. The mapper keeps a range in
-     * memory, so it would receive the same range twice from a restored table.
-     */
-    Set<String> keyReservationTables();
 
     /** Discards the cached copies of rows, because the rows have been restored. */
     void clearCaches();

@@ -43,7 +43,7 @@ final class Snapshot {
             for (Connection transaction : transactions.values()) {
                 savepoints.put(transaction, transaction.setSavepoint());
             }
-            return new Snapshot(DatabaseFinder.allOf(service, transactions), transactions);
+            return new Snapshot(DatabaseFinder.allOf(service.dataSources(), transactions), transactions);
         } finally {
             for (Map.Entry<Connection, Savepoint> each : savepoints.entrySet()) {
                 each.getKey().rollback(each.getValue());

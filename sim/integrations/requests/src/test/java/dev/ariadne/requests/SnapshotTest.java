@@ -11,7 +11,6 @@ import dev.ariadne.sim.postgres.Postgres;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -25,11 +24,6 @@ class SnapshotTest {
         @Override
         public List<String> mocks() {
             return List.of();
-        }
-
-        @Override
-        public Set<String> keyReservationTables() {
-            return Set.of();
         }
 
         @Override

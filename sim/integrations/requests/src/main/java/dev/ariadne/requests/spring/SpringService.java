@@ -12,11 +12,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -124,14 +121,6 @@ final class SpringService implements Service, BeanPostProcessor {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    @Override
-    public Set<String> keyReservationTables() {
-        return entityManagerFactories()
-                .flatMap(HibernateGenerators::pooledSourcesOf)
-                .map(name -> name.replaceAll(".*\\.|[`\"]", "").toLowerCase(Locale.ROOT))
-                .collect(Collectors.toSet());
     }
 
     @Override
