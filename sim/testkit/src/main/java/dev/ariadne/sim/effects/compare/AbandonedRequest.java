@@ -222,11 +222,11 @@ final class AbandonedRequest {
 
     /** An entry of an outbox may have the key of its order, so equal keys do not show which row is the parent. */
     private static boolean refersTo(StoredRow child, StoredRow parent) {
-        return child.identity.equals(parent.identity)
-                        && (child.key.equals(parent.key) || !StoredRow.IS_NUMBER.test(parent.identity))
-                ? child.parentTables.contains(parent.table)
-                : child.links.containsValue(parent.key)
-                        || (!StoredRow.IS_NUMBER.test(parent.identity) && child.cells.containsValue(parent.identity));
+        boolean hasTextAsKey = !StoredRow.IS_NUMBER.test(parent.identity);
+        if (child.identity.equals(parent.identity) && (hasTextAsKey || child.key.equals(parent.key))) {
+            return child.parentTables.contains(parent.table);
+        }
+        return child.links.containsValue(parent.key) || (hasTextAsKey && child.cells.containsValue(parent.identity));
     }
 
     private Stream<StoredRow> storedAs(Row masked) {
