@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ final class Snapshot {
             transactions = ConnectionUsage.transactions();
         }
         // On PostgreSQL, a failed query would abort the test's transaction, and a successful one would keep its locks.
-        Map<Connection, Savepoint> savepoints = new IdentityHashMap<>();
+        Map<Connection, Savepoint> savepoints = new LinkedHashMap<>();
         try {
             for (Connection transaction : transactions.values()) {
                 savepoints.put(transaction, transaction.setSavepoint());
