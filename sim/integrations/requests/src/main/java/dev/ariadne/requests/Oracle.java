@@ -174,7 +174,8 @@ final class Oracle {
         if (acknowledged.contains(false)) {
             return Event.RACE_WITH_FAILURE;
         } else if (!a.equals(b)) {
-            return Event.RACE;
+            boolean hasDeletion = a.endpoint().startsWith("DELETE ") || b.endpoint().startsWith("DELETE ");
+            return hasDeletion ? Event.RACE_WITH_DELETION : Event.RACE;
         }
         return a.endpoint().startsWith("PUT ") ? Event.RACE_OF_IDEMPOTENT_COPIES : Event.RACE_OF_COPIES;
     }

@@ -6,6 +6,7 @@ import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.observe.WrongData;
+import dev.ariadne.sim.text.SqlTables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -128,6 +129,7 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
                 .equals(other.mismatch.difference().evidence());
         if (!subject.isRace()) {
             return subject.endpoints().equals(theirs.endpoints())
+                    || !Collections.disjoint(abandonedInserts(), other.abandonedInserts())
                     || (hasSameEvidence && failedWrites().equals(other.failedWrites()));
         }
         Optional<String> faulty = faultyStatement();
@@ -141,6 +143,14 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
         }
         return (child.isPresent() && child.equals(theirs.racingWithDeletion()))
                 || (hasSameEvidence && !Collections.disjoint(subject.endpoints(), theirs.endpoints()));
+    }
+
+    /** Returns the inserts of a lost commit whose tables are wrong. All requests that store their events in one outbox share such an insert. */
+    private List<String> abandonedInserts() {
+        return failedWrites().stream()
+                .filter(sql -> subject.kind() == Subject.Kind.LOST_RESPONSE
+                        && tables().stream().anyMatch(table -> SqlTables.insertsInto(sql, table)))
+                .toList();
     }
 
     private Optional<String> faultyStatement() {

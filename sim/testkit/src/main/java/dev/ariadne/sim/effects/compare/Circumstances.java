@@ -15,6 +15,8 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
     public enum Event {
         /** Two different requests have raced, and both have succeeded. */
         RACE,
+        /** Like {@link #RACE}, and one of the requests is a deletion. */
+        RACE_WITH_DELETION,
         /** A request has raced with its copy, and both have succeeded. */
         RACE_OF_COPIES,
         /** Like {@link #RACE_OF_COPIES}, for a method that HTTP defines as idempotent. */
@@ -35,7 +37,7 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
         }
 
         boolean hasFailure() {
-            return this != RACE && !isOfCopies();
+            return this != RACE && this != RACE_WITH_DELETION && !isOfCopies();
         }
 
         boolean hasFault() {
@@ -58,6 +60,13 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
                     .flatMap(sql -> SqlTables.writtenBy(sql).stream())
                     .limit(1)
                     .anyMatch(first -> SqlTables.isSame(first, table));
+        }
+
+        /** Returns whether only the background work uses a table, and only adds rows to it. */
+        boolean isOutputOfWork(String table) {
+            return isResultOfWork(table)
+                    && own.stream().noneMatch(sql -> SqlTables.mentions(sql, table))
+                    && background.stream().allMatch(sql -> !SqlTables.mentions(sql, table) || SqlTables.insertsInto(sql, table));
         }
 
         boolean isResultOfWork(String table) {

@@ -59,12 +59,12 @@ final class HarmlessDifferences {
                 this::isRecordOfHandler);
         removeTables(
                 "a log may record each attempt",
-                table -> isLog(table) && (hasOnlyExtraRows(table) || (event.hasFailure() && !lacksRows(table))));
+                table -> isLog(table) && (hasOnlyExtraRows(table) || (event.hasFailure() && surplusOf(table) >= 0)));
         removeTables(
                 "the service has ignored the failure, and a log may have gaps",
                 table -> event == Event.IGNORED_FAILURE
                         && isLog(table)
-                        && !remaining.positive().tables().contains(table));
+                        && hasOnlyMissingRows(table));
     }
 
     /** A new entity without amounts resembles an entry of a log. After a fault, the first write of a request is usually such an entity. */
@@ -75,9 +75,10 @@ final class HarmlessDifferences {
                         || !circumstances.usual().isWrittenFirst(table));
     }
 
-    private boolean lacksRows(String table) {
+    /** Returns the number of extra rows minus that of missing rows. */
+    private long surplusOf(String table) {
         Counts own = remaining.filter(row -> row.table().equals(table));
-        return own.copies().count() < own.times(-1).copies().count();
+        return own.copies().count() - own.times(-1).copies().count();
     }
 
     /** A handler may mark the rows of a failed attempt, which then remain with their children. A changed amount is never just a mark. */
@@ -147,6 +148,14 @@ final class HarmlessDifferences {
         removeTables(
                 "the background work has had its effect, and only its completion is not recorded",
                 table -> event == Event.FAILURE_AFTER_WORK && usual.isQueue(table));
+        // A serial order completes the work of a request before the next one begins, but no client can rely on that.
+        removeTables(
+                "the background work may find that its data has been deleted",
+                table -> event == Event.RACE_WITH_DELETION
+                        && (usual.isQueue(table) ? surplusOf(table) == 0 : usual.isResultOfWork(table) && hasOnlyMissingRows(table)));
+        removeTables(
+                "the background work may describe a later state",
+                table -> !event.hasFault() && usual.isOutputOfWork(table) && surplusOf(table) == 0);
         // If the service has stored the work, the row of its queue remains in the difference.
         removeTables(
                 "the client has seen the failure, and the service does not store the background work of a request",
@@ -166,6 +175,10 @@ final class HarmlessDifferences {
 
     private boolean hasOnlyExtraRows(String table) {
         return !remaining.times(-1).positive().tables().contains(table);
+    }
+
+    private boolean hasOnlyMissingRows(String table) {
+        return !remaining.positive().tables().contains(table);
     }
 
     private boolean isOnlyHigher(Column column) {

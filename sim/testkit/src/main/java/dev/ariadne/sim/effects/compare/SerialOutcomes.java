@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ public final class SerialOutcomes {
     public static final String A_THEN_B = "A, then B";
 
     private static final int DIFFERENCES_SHOWN = 12;
+
+    /** Each column that version 0.7.0 may have omitted doubles the number of possible former IDs. */
+    private static final int FORMER_COLUMNS_MAX = 5;
 
     private final List<Table> start;
     private final boolean isOnH2;
@@ -74,7 +78,7 @@ public final class SerialOutcomes {
      *
      * @param columns the columns that have wrong values, each with its current mask
      * @param excuse says why a correct service can leave these rows, so that they count as not compared; null for wrong data
-     * @param formerEvidence the evidence without the counters that version 0.7.0 may have omitted because of their names
+     * @param formerEvidence the evidence without the counters and times that version 0.7.0 may have omitted because of their names
      */
     public record Mismatch(
             Difference difference,
@@ -283,9 +287,15 @@ public final class SerialOutcomes {
     }
 
     private List<Evidence> formerEvidenceOf(Candidate closest, Counts actual, TableRoles roles) {
-        Set<Column> generated = Sets.union(roles.allocators, roles.allocated);
-        Set<Set<Column>> omitted = new LinkedHashSet<>(List.of(generated, roles.versions, Sets.union(generated, roles.versions)));
-        roles.versions.forEach(version -> omitted.add(Set.of(version)));
+        Set<Column> times = new LinkedHashSet<>();
+        closest.diff.changes().stream()
+                .filter(change -> change.before().equals(StoredRow.TIME) || change.after().equals(StoredRow.TIME))
+                .forEach(change -> times.add(new Column(change.table(), change.column())));
+        Set<Set<Column>> groups = new LinkedHashSet<>(List.of(Sets.union(roles.allocators, roles.allocated)));
+        Sets.union(roles.versions, times).stream().limit(FORMER_COLUMNS_MAX).forEach(column -> groups.add(Set.of(column)));
+        List<Set<Column>> omitted = Sets.powerSet(groups).stream()
+                .map(chosen -> chosen.stream().flatMap(Set::stream).collect(Collectors.toSet()))
+                .toList();
         return omitted.stream()
                 .map(columns -> diff(
                                 closest.expected.map(row -> TableRoles.without(columns, row)),

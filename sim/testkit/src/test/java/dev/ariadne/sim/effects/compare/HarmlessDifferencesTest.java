@@ -157,6 +157,15 @@ class HarmlessDifferencesTest {
     }
 
     @Test
+    void work_may_follow_a_later_request_but_must_not_vanish_in_an_ordinary_race() {
+        Service outbox = new Service(OUTBOX, "|", "k,sent|k,20", "k,sent l,sent|k,20 l,30");
+
+        assertThat(outbox.excuses(Event.RACE, "k,sent l,sent|k,30 l,30")).isTrue();
+        assertThat(outbox.excuses(Event.RACE_WITH_DELETION, "k,failed l,sent|l,30")).isTrue();
+        assertThat(outbox.excuses(Event.RACE, "k,failed l,sent|l,30")).isFalse();
+    }
+
+    @Test
     void report_names_the_key_of_a_changed_row() {
         Service points = new Service(UPDATE_AND_INSERT, "7,0 8,0|", "7,0 8,1|", "7,0 8,2|");
 
