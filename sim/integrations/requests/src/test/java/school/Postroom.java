@@ -78,7 +78,10 @@ class Postroom implements DisposableBean {
         UUID id = UUID.randomUUID();
         inTransaction(() -> {
             jdbc.update("insert into letter default values");
-            jdbc.update("insert into publication values (?, ?, false)", id, Instant.now().getEpochSecond());
+            jdbc.update(
+                    "insert into publication values (?, ?, false)",
+                    id,
+                    Instant.now().getEpochSecond());
         });
         listeners.execute(() -> deliver(id));
     }

@@ -96,8 +96,7 @@ final class Background implements Tracer {
     @Override
     public boolean after(Step step, Outcome outcome) {
         running.remove(Thread.currentThread());
-        boolean isWork =
-                step.writes() && outcome.changedRows().orElse(1) > 0 && !routine.keepsWriting(step.sql());
+        boolean isWork = step.writes() && outcome.changedRows().orElse(1) > 0 && !routine.keepsWriting(step.sql());
         boolean endsTransaction = step.commits() || step.sql().equals(TracedConnection.ROLLBACK);
         boolean endsWork = endsTransaction && (working.remove(step.connection()) || isWork);
         if (isWork && !endsTransaction) {

@@ -186,7 +186,9 @@ final class Bench {
             start.restore();
             service.clearCaches();
             background = Background.begin(
-                    pace.routine(), intervention.point.inBackground() ? intervention : Intervention.none(), keepsStacks);
+                    pace.routine(),
+                    intervention.point.inBackground() ? intervention : Intervention.none(),
+                    keepsStacks);
         }
 
         Execution send(Request request) {
@@ -198,7 +200,8 @@ final class Bench {
 
         /** Returns whether neither a request nor any background work has been active for the given time. */
         boolean isIdle(Execution execution, Duration time) {
-            return System.nanoTime() - Math.max(execution.latestNanos(), background.latestWorkNanos()) >= time.toNanos();
+            return System.nanoTime() - Math.max(execution.latestNanos(), background.latestWorkNanos())
+                    >= time.toNanos();
         }
 
         boolean isBlocked(Execution execution) {

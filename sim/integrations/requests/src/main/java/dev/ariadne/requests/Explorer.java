@@ -47,7 +47,8 @@ final class Explorer {
             }
         }
         if (bench.pace.hasEndlessWork()) {
-            coverage.gaps.add("Its background work does not stop writing, so its rows may have been compared too early.");
+            coverage.gaps.add(
+                    "Its background work does not stop writing, so its rows may have been compared too early.");
         }
         return new Conclusion(
                 id,
@@ -113,7 +114,8 @@ final class Explorer {
     private void injectFaults(Result first) throws SQLException, InterruptedException, NotCheckableException {
         pairWith(request).injectFaults();
         if (first.hasBackgroundWork() && !bench.probe(request).hasBackgroundWork()) {
-            coverage.gaps.add("After a failed commit, its background work no longer runs, so the later faults have missed it.");
+            coverage.gaps.add(
+                    "After a failed commit, its background work no longer runs, so the later faults have missed it.");
             run.markBroken();
         }
     }
@@ -130,7 +132,8 @@ final class Explorer {
     }
 
     private static boolean hasEffect(Result alone, Bench on) {
-        return alone.first().isAcknowledged() && !alone.tables().equals(on.start().tables());
+        return alone.first().isAcknowledged()
+                && !alone.tables().equals(on.start().tables());
     }
 
     /** Races with one request of each endpoint, and returns the endpoints whose requests have no effect on the rows before the call. */

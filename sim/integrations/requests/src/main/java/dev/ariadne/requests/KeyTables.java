@@ -23,12 +23,13 @@ final class KeyTables {
 
     private KeyTables() {}
 
-    /** Receives each write before the current thread executes it. */
-    static void observe(String sql) {
+    /** Receives each statement before the current thread executes it, and returns whether it belongs to a generator. */
+    static boolean areUsedBy(String sql) {
         SqlTables.writtenBy(sql)
                 .filter(table -> !UPDATED.contains(table) && !SqlTables.insertsInto(sql, table))
                 .filter(table -> !SqlTables.mentions(sql, "delete") && UPDATED.add(table) && isInGenerator())
                 .ifPresent(TABLES::add);
+        return TABLES.stream().anyMatch(table -> SqlTables.mentions(sql, table));
     }
 
     private static boolean isInGenerator() {

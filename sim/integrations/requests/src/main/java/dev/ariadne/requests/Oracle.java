@@ -135,7 +135,9 @@ final class Oracle {
         long statuses =
                 result.executions().stream().filter(Execution::isAcknowledged).count();
         return (int) (statuses
-                - acknowledgementsIn(subject, result).stream().filter(each -> each).count());
+                - acknowledgementsIn(subject, result).stream()
+                        .filter(each -> each)
+                        .count());
     }
 
     Optional<Anomaly> check(Subject subject, Result result) {
@@ -174,7 +176,8 @@ final class Oracle {
         if (acknowledged.contains(false)) {
             return Event.RACE_WITH_FAILURE;
         } else if (!a.equals(b)) {
-            boolean hasDeletion = a.endpoint().startsWith("DELETE ") || b.endpoint().startsWith("DELETE ");
+            boolean hasDeletion =
+                    a.endpoint().startsWith("DELETE ") || b.endpoint().startsWith("DELETE ");
             return hasDeletion ? Event.RACE_WITH_DELETION : Event.RACE;
         }
         return a.endpoint().startsWith("PUT ") ? Event.RACE_OF_IDEMPOTENT_COPIES : Event.RACE_OF_COPIES;

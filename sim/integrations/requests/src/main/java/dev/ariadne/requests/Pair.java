@@ -95,7 +95,9 @@ final class Pair {
     private void inject(Subject subject, Kind kind, List<Point> points)
             throws SQLException, InterruptedException, NotCheckableException {
         for (Point point : points) {
-            check(subject, care -> bench.failAndRetry(a, kind, point, oracle.successesOfA::acknowledgesDespiteFault, care));
+            check(
+                    subject,
+                    care -> bench.failAndRetry(a, kind, point, oracle.successesOfA::acknowledgesDespiteFault, care));
         }
         addComparison(subject);
     }
@@ -109,8 +111,8 @@ final class Pair {
                 coverage.gaps.add("The values of " + String.join(", ", masked)
                         + " are not compared exactly, because they differ between equal serial runs.");
             }
-            oracle.routineTables.forEach(table -> coverage.gaps.add(
-                    "The rows of " + table + " are not compared, because the service changes them without any request."));
+            oracle.routineTables.forEach(table -> coverage.gaps.add("The rows of " + table
+                    + " are not compared, because the service changes them without any request."));
         }
         hasIntervened = false;
         excused.clear();
@@ -123,8 +125,7 @@ final class Pair {
             coverage.tried.add(subject);
             hasIntervened = true;
         } else {
-            coverage.gaps.add("An experiment with " + subject.text()
-                    + " has not reached its statement, because the replays do not repeat their statements.");
+            coverage.gaps.add("Some experiments have not reached their statements, because the replays differ.");
         }
         coverage.indeterminate += oracle.countIndeterminate(subject, quick);
         if (oracle.check(subject, quick).filter(this::isNew).isPresent()) {
@@ -193,7 +194,8 @@ final class Pair {
         return isExcused(anomaly)
                 ? !excused.contains(describeExcuse(anomaly))
                 : !confirmed.contains(anomaly.id())
-                        && !evidenceOfFailedWrites.contains(anomaly.mismatch().difference().evidence());
+                        && !evidenceOfFailedWrites.contains(
+                                anomaly.mismatch().difference().evidence());
     }
 
     private static boolean isExcused(Anomaly anomaly) {

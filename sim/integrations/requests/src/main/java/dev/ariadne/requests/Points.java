@@ -32,7 +32,7 @@ final class Points {
         int ofWork = alone.hasBackgroundWork() ? alone.background().holdable() : 0;
         points.addAll(spread(IntStream.range(0, ofWork), true, HOLDS_MAX));
         if (points.size() < all.size() - first + ofWork) {
-            coverage.gaps.add(request.endpoint() + " is held at only some of its statements, because it has more than "
+            coverage.gaps.add("Only some statements of " + request.endpoint() + " are held, because it has more than "
                     + HOLDS_MAX + ".");
         }
         return points;
@@ -58,7 +58,8 @@ final class Points {
         List<Point> points = new ArrayList<>(spread(IntStream.range(0, own), false, FAULTS_MAX));
         points.addAll(spread(IntStream.range(0, ofWork), true, FAULTS_MAX));
         if (points.isEmpty()) {
-            coverage.gaps.add("No commit has been failed, because it writes only through queries or outside its traced connections.");
+            coverage.gaps.add(
+                    "No commit has been failed, because it writes only through queries or outside its traced connections.");
         }
         return points;
     }

@@ -7,9 +7,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the statements and the commits of a connection to the current thread's {@link Execution}, or else to the {@link Background}. */
@@ -65,6 +65,9 @@ public final class TracedConnection {
             boolean writes = name.endsWith("Update")
                     || name.endsWith("Batch")
                     || WRITE.matcher(sql).find();
+            if (KeyTables.areUsedBy(sql)) {
+                return call.proceed(); // only some replays allocate a range, so it would shift their statements
+            }
             boolean commits = writes && real.getAutoCommit();
             hasWritten |= writes && !commits;
             return execute(call, sql.isEmpty() ? "batch" : sql, writes, commits);
@@ -84,9 +87,6 @@ public final class TracedConnection {
     }
 
     private @Nullable Object execute(Invocation call, String sql, boolean writes, boolean commits) throws Throwable {
-        if (writes) {
-            KeyTables.observe(sql);
-        }
         Tracer tracer = Execution.current();
         if (tracer == null) {
             tracer = Background.ofCurrentThread();

@@ -44,12 +44,20 @@ class AnomalyTest {
 
     private static Anomaly failureAt(String endpoint, String sql) {
         Anomaly partial = anomaly(Subject.fault(endpoint), "token");
-        Anomaly.Statement failed =
-                new Anomaly.Statement(0, sql, /* writes= */ true, /* commits= */ false, Anomaly.Fault.RESET, OptionalLong.empty(), /* inBackground= */ false, List.of());
+        Anomaly.Statement failed = new Anomaly.Statement(
+                0,
+                sql,
+                /* writes= */ true,
+                /* commits= */ false,
+                Anomaly.Fault.RESET,
+                OptionalLong.empty(),
+                /* inBackground= */ false,
+                List.of());
         return new Anomaly(
                 partial.subject(),
                 partial.mismatch(),
-                List.of(new Anomaly.Participant(endpoint, "returns 500", List.of(failed))), List.of());
+                List.of(new Anomaly.Participant(endpoint, "returns 500", List.of(failed))),
+                List.of());
     }
 
     @Test
@@ -70,8 +78,16 @@ class AnomalyTest {
             String sql = step.substring(2);
             boolean commits = sql.equals("commit");
             boolean writes = SqlTables.writtenBy(sql).isPresent();
-            (step.startsWith("A") ? a : b).add(new Anomaly.Statement(
-                    a.size() + b.size(), sql, writes, commits, Anomaly.Fault.NONE, OptionalLong.empty(), /* inBackground= */ false, List.of()));
+            (step.startsWith("A") ? a : b)
+                    .add(new Anomaly.Statement(
+                            a.size() + b.size(),
+                            sql,
+                            writes,
+                            commits,
+                            Anomaly.Fault.NONE,
+                            OptionalLong.empty(),
+                            /* inBackground= */ false,
+                            List.of()));
         }
         Anomaly plain = anomaly(Subject.race("DELETE /draft", other), wrongTable);
         return new Anomaly(
@@ -90,16 +106,26 @@ class AnomalyTest {
         Anomaly title = overwrite("PUT /title", "update recipe set title = ?", "update recipe set everything = ?");
 
         assertThat(title.conflict().orElseThrow().first().sql()).isEqualTo("update recipe set title = ?");
-        assertThat(title.hasCauseOf(overwrite("PUT /size", "update recipe set size = ?", "update recipe set everything = ?")))
+        assertThat(title.hasCauseOf(
+                        overwrite("PUT /size", "update recipe set size = ?", "update recipe set everything = ?")))
                 .isTrue();
-        assertThat(title.hasCauseOf(overwrite("PUT /size", "update recipe set everything = ?", "update recipe set size = ?")))
+        assertThat(title.hasCauseOf(
+                        overwrite("PUT /size", "update recipe set everything = ?", "update recipe set size = ?")))
                 .isFalse();
     }
 
     @Test
     void conflict_of_an_orphan_is_on_the_table_of_its_parent() {
-        Conflict conflict = race("POST /lessons", "lesson", "B select * from app.\"COURSE\"", "A delete from course", "A commit", "B insert into lesson values (1)", "B commit")
-                .conflict().orElseThrow();
+        Conflict conflict = race(
+                        "POST /lessons",
+                        "lesson",
+                        "B select * from app.\"COURSE\"",
+                        "A delete from course",
+                        "A commit",
+                        "B insert into lesson values (1)",
+                        "B commit")
+                .conflict()
+                .orElseThrow();
 
         assertThat(conflict.kind()).isEqualTo(Conflict.Kind.STALE_READ);
         assertThat(conflict.second().sql()).isEqualTo("delete from course");
@@ -107,9 +133,26 @@ class AnomalyTest {
 
     @Test
     void conflict_is_absent_if_two_tables_could_have_it_or_if_the_write_is_rolled_back() {
-        assertThat(race("POST /b", "z", "A select * from x, y", "B delete from x", "B delete from y", "B commit", "A delete from z", "A commit").conflict())
+        assertThat(race(
+                                "POST /b",
+                                "z",
+                                "A select * from x, y",
+                                "B delete from x",
+                                "B delete from y",
+                                "B commit",
+                                "A delete from z",
+                                "A commit")
+                        .conflict())
                 .isEmpty();
-        assertThat(race("POST /b", "x", "A select * from x", "B delete from x", "B rollback", "A delete from x", "A commit").conflict())
+        assertThat(race(
+                                "POST /b",
+                                "x",
+                                "A select * from x",
+                                "B delete from x",
+                                "B rollback",
+                                "A delete from x",
+                                "A commit")
+                        .conflict())
                 .isEmpty();
     }
 

@@ -29,7 +29,8 @@ class SavedAnomalyTest {
         Anomaly anomaly = new Anomaly(
                 RACE,
                 new Mismatch(new Difference(0, "", Evidence.NONE, data), List.of(columns), null, List.of()),
-                List.of(new Participant(ANN, "", List.of()), new Participant(second, "", List.of())), List.of());
+                List.of(new Participant(ANN, "", List.of()), new Participant(second, "", List.of())),
+                List.of());
         Plan plan = SavedAnomaly.addTo(new Plan("sim", 1, new TreeMap<>(), List.of(), List.of()), anomaly);
         return new SavedAnomaly(PlanText.read(PlanText.write(plan)));
     }
@@ -41,7 +42,9 @@ class SavedAnomalyTest {
                 List.of(RACE),
                 List.of(),
                 List.of(comparisons),
-                /* writesInBackground= */ false, 0, List.of()));
+                /* writesInBackground= */ false,
+                0,
+                List.of()));
     }
 
     @Test

@@ -66,7 +66,8 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
         boolean isOutputOfWork(String table) {
             return isResultOfWork(table)
                     && own.stream().noneMatch(sql -> SqlTables.mentions(sql, table))
-                    && background.stream().allMatch(sql -> !SqlTables.mentions(sql, table) || SqlTables.insertsInto(sql, table));
+                    && background.stream()
+                            .allMatch(sql -> !SqlTables.mentions(sql, table) || SqlTables.insertsInto(sql, table));
         }
 
         boolean isResultOfWork(String table) {

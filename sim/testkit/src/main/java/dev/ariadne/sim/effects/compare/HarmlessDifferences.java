@@ -54,17 +54,13 @@ final class HarmlessDifferences {
         removeTables(
                 "only an error handler writes the extra rows",
                 table -> event.hasFailure() && !roles.changed.contains(table) && hasOnlyExtraRows(table));
-        removeTables(
-                "an error handler has recorded the failed attempt",
-                this::isRecordOfHandler);
+        removeTables("an error handler has recorded the failed attempt", this::isRecordOfHandler);
         removeTables(
                 "a log may record each attempt",
                 table -> isLog(table) && (hasOnlyExtraRows(table) || (event.hasFailure() && surplusOf(table) >= 0)));
         removeTables(
                 "the service has ignored the failure, and a log may have gaps",
-                table -> event == Event.IGNORED_FAILURE
-                        && isLog(table)
-                        && hasOnlyMissingRows(table));
+                table -> event == Event.IGNORED_FAILURE && isLog(table) && hasOnlyMissingRows(table));
     }
 
     /** A new entity without amounts resembles an entry of a log. After a fault, the first write of a request is usually such an entity. */
@@ -83,11 +79,14 @@ final class HarmlessDifferences {
 
     /** A handler may mark the rows of a failed attempt, which then remain with their children. A changed amount is never just a mark. */
     private boolean isRecordOfHandler(String table) {
-        Predicate<String> isWritten = name -> circumstances.handlerWrites().stream().anyMatch(sql -> SqlTables.writes(sql, name));
+        Predicate<String> isWritten =
+                name -> circumstances.handlerWrites().stream().anyMatch(sql -> SqlTables.writes(sql, name));
         if (hasOnlyExtraRows(table)) {
             return isWritten.test(table)
                     || roles.tableOf(table).foreignKeys().stream()
-                            .anyMatch(key -> isWritten.test(key.table()) && remaining.tables().contains(key.table()) && hasOnlyExtraRows(key.table()));
+                            .anyMatch(key -> isWritten.test(key.table())
+                                    && remaining.tables().contains(key.table())
+                                    && hasOnlyExtraRows(key.table()));
         }
         return isWritten.test(table)
                 && changesOf(table).stream()
@@ -117,8 +116,10 @@ final class HarmlessDifferences {
             Set<String> found = TableRoles.valuesOf(actual, column);
             return wanted.size() == found.size()
                     && (roles.allocated.contains(column)
-                            || TableRoles.valuesOf(remaining.times(-1), column).stream().allMatch(value -> isNewKey(column, value))
-                                    && TableRoles.valuesOf(remaining, column).stream().allMatch(value -> isNewKey(column, value)));
+                            || TableRoles.valuesOf(remaining.times(-1), column).stream()
+                                            .allMatch(value -> isNewKey(column, value))
+                                    && TableRoles.valuesOf(remaining, column).stream()
+                                            .allMatch(value -> isNewKey(column, value)));
         });
     }
 
@@ -152,7 +153,9 @@ final class HarmlessDifferences {
         removeTables(
                 "the background work may find that its data has been deleted",
                 table -> event == Event.RACE_WITH_DELETION
-                        && (usual.isQueue(table) ? surplusOf(table) == 0 : usual.isResultOfWork(table) && hasOnlyMissingRows(table)));
+                        && (usual.isQueue(table)
+                                ? surplusOf(table) == 0
+                                : usual.isResultOfWork(table) && hasOnlyMissingRows(table)));
         removeTables(
                 "the background work may describe a later state",
                 table -> !event.hasFault() && usual.isOutputOfWork(table) && surplusOf(table) == 0);

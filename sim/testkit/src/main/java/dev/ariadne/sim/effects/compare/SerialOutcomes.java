@@ -151,12 +151,17 @@ public final class SerialOutcomes {
                 Stream.concat(table.key().stream(), table.foreignKeys().stream().flatMap(key -> key.columns().stream()))
                         .forEach(column -> keys.add(new Column(table.name(), column).place()));
             }
-            firstSampleOf(A_ALONE).rows().forEach(row -> row.cells().forEach((column, value) -> {
-                if (StoredRow.IS_UUID.test(value)) {
-                    keys.add(new Column(row.table(), column).place());
-                }
-            }));
-            return lossy.stream().map(ColumnMask::column).filter(column -> !keys.contains(column)).toList();
+            firstSampleOf(A_ALONE)
+                    .rows()
+                    .forEach(row -> row.cells().forEach((column, value) -> {
+                        if (StoredRow.IS_UUID.test(value)) {
+                            keys.add(new Column(row.table(), column).place());
+                        }
+                    }));
+            return lossy.stream()
+                    .map(ColumnMask::column)
+                    .filter(column -> !keys.contains(column))
+                    .toList();
         });
     }
 
@@ -245,7 +250,8 @@ public final class SerialOutcomes {
         permitted.forEach(order -> reasonsByOrder.put(order, List.of()));
         for (String order : circumstances.ordersIfRejected()) {
             reasonsByOrder.putIfAbsent(
-                    order, List.of("the response of the request without an effect may report an error despite its status"));
+                    order,
+                    List.of("the response of the request without an effect may report an error despite its status"));
         }
         if (circumstances.event().isOfCopies()) {
             whyCopiesMayCountOnce(circumstances.event(), roles, compared)
@@ -254,9 +260,10 @@ public final class SerialOutcomes {
         return reasonsByOrder.entrySet().stream()
                 .flatMap(order -> new HarmlessDifferences(
                                 roles, circumstances, compared.apply(firstSampleOf(order.getKey())), actual)
-                        .explain()
-                        .map(reasons -> Stream.concat(order.getValue().stream(), reasons.stream()).toList())
-                        .stream())
+                                .explain()
+                                .map(reasons -> Stream.concat(order.getValue().stream(), reasons.stream())
+                                        .toList())
+                                .stream())
                 .min(Comparator.comparingInt(List::size))
                 .map(reasons -> String.join(", and ", reasons));
     }
@@ -289,10 +296,13 @@ public final class SerialOutcomes {
     private List<Evidence> formerEvidenceOf(Candidate closest, Counts actual, TableRoles roles) {
         Set<Column> times = new LinkedHashSet<>();
         closest.diff.changes().stream()
-                .filter(change -> change.before().equals(StoredRow.TIME) || change.after().equals(StoredRow.TIME))
+                .filter(change ->
+                        change.before().equals(StoredRow.TIME) || change.after().equals(StoredRow.TIME))
                 .forEach(change -> times.add(new Column(change.table(), change.column())));
         Set<Set<Column>> groups = new LinkedHashSet<>(List.of(Sets.union(roles.allocators, roles.allocated)));
-        Sets.union(roles.versions, times).stream().limit(FORMER_COLUMNS_MAX).forEach(column -> groups.add(Set.of(column)));
+        Sets.union(roles.versions, times).stream()
+                .limit(FORMER_COLUMNS_MAX)
+                .forEach(column -> groups.add(Set.of(column)));
         List<Set<Column>> omitted = Sets.powerSet(groups).stream()
                 .map(chosen -> chosen.stream().flatMap(Set::stream).collect(Collectors.toSet()))
                 .toList();
@@ -366,7 +376,10 @@ public final class SerialOutcomes {
 
     /** Returns the primary key of a masked row in parentheses, or an empty string. */
     private String keyOf(Row masked, Counts unmasked) {
-        Row whole = unmasked.rows().filter(row -> masks().apply(row).equals(masked)).findFirst().orElse(masked);
+        Row whole = unmasked.rows()
+                .filter(row -> masks().apply(row).equals(masked))
+                .findFirst()
+                .orElse(masked);
         List<String> cells = start.stream()
                 .filter(table -> table.name().equals(whole.table()))
                 .flatMap(table -> table.key().stream())

@@ -58,13 +58,18 @@ final class TableRoles {
      * @param repetition the masked changes that a request makes when it is sent a second time
      */
     TableRoles(
-            List<Table> start, List<Counts> samples, Counts repetition, UnaryOperator<Row> mask, List<String> statements) {
+            List<Table> start,
+            List<Counts> samples,
+            Counts repetition,
+            UnaryOperator<Row> mask,
+            List<String> statements) {
         this.start = Maps.uniqueIndex(start, Table::name);
         this.samples = samples;
         this.mask = mask;
         this.statements = statements;
         samples.forEach(sample -> changed.addAll(sample.tables()));
-        for (Column column : samples.stream().flatMap(TableRoles::columnsOf).distinct().toList()) {
+        for (Column column :
+                samples.stream().flatMap(TableRoles::columnsOf).distinct().toList()) {
             findVersion(column);
             findAllocator(column);
         }
@@ -126,7 +131,8 @@ final class TableRoles {
     private void findAllocator(Column counter) {
         List<Counts> active = samples.stream()
                 .map(sample -> sample.map(mask))
-                .filter(sample -> rowsOf(sample.times(-1), counter.table()).findAny().isPresent())
+                .filter(sample ->
+                        rowsOf(sample.times(-1), counter.table()).findAny().isPresent())
                 .toList();
         if (active.isEmpty()) {
             return;
@@ -194,7 +200,8 @@ final class TableRoles {
     }
 
     private boolean isUnread(String table) {
-        return statements.stream().allMatch(sql -> !SqlTables.mentions(sql, table) || SqlTables.insertsInto(sql, table));
+        return statements.stream()
+                .allMatch(sql -> !SqlTables.mentions(sql, table) || SqlTables.insertsInto(sql, table));
     }
 
     /** Returns whether a new row has a number that is neither zero nor a key, unless that row contains a whole copy of another changed row. */
@@ -245,7 +252,8 @@ final class TableRoles {
                         .distinct()
                         .anyMatch(column -> samples.stream()
                                 .allMatch(sample -> valuesOf(sample, column)
-                                        .containsAll(valuesOf(sample, new Column(parent, Iterables.getOnlyElement(key))))));
+                                        .containsAll(
+                                                valuesOf(sample, new Column(parent, Iterables.getOnlyElement(key))))));
     }
 
     static Set<String> valuesOf(Counts changes, Column column) {

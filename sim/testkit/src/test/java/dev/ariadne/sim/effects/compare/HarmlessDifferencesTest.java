@@ -61,7 +61,8 @@ class HarmlessDifferencesTest {
             outcomes.learn(A_THEN_B, state(serial.get(2)));
             serial.stream().skip(3).forEach(third -> outcomes.learnRepetition(state(third)));
             List<String> permitted = event.hasFailure() ? List.of(A_ALONE, A_THEN_B) : List.of(A_THEN_B);
-            return outcomes.compare(state(actual), permitted, new Circumstances(event, statements, List.of(), List.of()))
+            return outcomes.compare(
+                            state(actual), permitted, new Circumstances(event, statements, List.of(), List.of()))
                     .orElseThrow();
         }
 
@@ -121,7 +122,8 @@ class HarmlessDifferencesTest {
         Service log = new Service(UPDATE_AND_INSERT, "1,open|", "1,paid|k,payment", "1,paid|k,payment");
         Service ledger = new Service(UPDATE_AND_INSERT, "1,open|", "1,paid|k,25", "1,paid|k,25");
 
-        assertThat(log.excuses(Event.RACE_OF_COPIES, "1,paid|k,payment l,payment")).isTrue();
+        assertThat(log.excuses(Event.RACE_OF_COPIES, "1,paid|k,payment l,payment"))
+                .isTrue();
         assertThat(log.excuses(Event.FAILURE, "1,paid|")).isFalse();
         assertThat(log.excuses(Event.IGNORED_FAILURE, "1,paid|")).isTrue();
         assertThat(ledger.excuses(Event.RACE_OF_COPIES, "1,paid|k,25 l,25")).isFalse();
@@ -132,8 +134,10 @@ class HarmlessDifferencesTest {
         Statements entityFirst = new Statements(List.of("insert into y values (?)", "update x set a = ?"), List.of());
         String[] serial = {"1,0|", "1,5|k,ok", "1,10|k,ok l,ok"};
 
-        assertThat(new Service(entityFirst, serial).excuses(Event.FAILURE, "1,5|k,ok l,ok")).isFalse();
-        assertThat(new Service(UPDATE_AND_INSERT, serial).excuses(Event.FAILURE, "1,10|k,failed l,ok")).isTrue();
+        assertThat(new Service(entityFirst, serial).excuses(Event.FAILURE, "1,5|k,ok l,ok"))
+                .isFalse();
+        assertThat(new Service(UPDATE_AND_INSERT, serial).excuses(Event.FAILURE, "1,10|k,failed l,ok"))
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -153,7 +157,8 @@ class HarmlessDifferencesTest {
         assertThat(outbox.excuses(Event.RETRY_WITH_WORK, "k,new l,sent|l,20")).isFalse();
         assertThat(outbox.excuses(Event.FAILURE_AFTER_WORK, "k,failed|k,20")).isTrue();
         assertThat(outbox.excuses(Event.FAILURE, "k,sent,timeout|k,20")).isTrue();
-        assertThat(outbox.excuses(Event.FAILURE_AFTER_WORK, "k,sent|k,20 l,20 m,20")).isFalse();
+        assertThat(outbox.excuses(Event.FAILURE_AFTER_WORK, "k,sent|k,20 l,20 m,20"))
+                .isFalse();
     }
 
     @Test
@@ -161,7 +166,8 @@ class HarmlessDifferencesTest {
         Service outbox = new Service(OUTBOX, "|", "k,sent|k,20", "k,sent l,sent|k,20 l,30");
 
         assertThat(outbox.excuses(Event.RACE, "k,sent l,sent|k,30 l,30")).isTrue();
-        assertThat(outbox.excuses(Event.RACE_WITH_DELETION, "k,failed l,sent|l,30")).isTrue();
+        assertThat(outbox.excuses(Event.RACE_WITH_DELETION, "k,failed l,sent|l,30"))
+                .isTrue();
         assertThat(outbox.excuses(Event.RACE, "k,failed l,sent|l,30")).isFalse();
     }
 
@@ -169,7 +175,10 @@ class HarmlessDifferencesTest {
     void report_names_the_key_of_a_changed_row() {
         Service points = new Service(UPDATE_AND_INSERT, "7,0 8,0|", "7,0 8,1|", "7,0 8,2|");
 
-        assertThat(points.after(Event.RACE_OF_COPIES, "7,0 8,1|").difference().data().detail())
+        assertThat(points.after(Event.RACE_OF_COPIES, "7,0 8,1|")
+                        .difference()
+                        .data()
+                        .detail())
                 .containsPattern("x.a \\(id=8\\) +2 +1");
     }
 }

@@ -44,22 +44,17 @@ class SerialOutcomesTest {
         SerialOutcomes outcomes = new SerialOutcomes(rows(table, true), isOnH2);
         outcomes.learn("A", rows(table, true, 1));
         outcomes.learn("A", rows(table, true, 2));
-        return outcomes.compare(
-                actual,
-                List.of("A"),
-                RACE);
+        return outcomes.compare(actual, List.of("A"), RACE);
     }
 
     @Test
     void generated_keys_and_times_are_not_compared() {
-        assertThat(compare("badge", false, rows("badge", true, 3)))
-                .isEmpty();
+        assertThat(compare("badge", false, rows("badge", true, 3))).isEmpty();
     }
 
     @Test
     void duplicate_is_wrong_data() {
-        Mismatch mismatch = compare("badge", true, rows("badge", true, 3, 4))
-                .orElseThrow();
+        Mismatch mismatch = compare("badge", true, rows("badge", true, 3, 4)).orElseThrow();
 
         assertThat(mismatch.excuse()).isNull();
         assertThat(mismatch.difference().data().detail()).containsPattern("badge: .* 1 row +2 rows");
@@ -67,10 +62,8 @@ class SerialOutcomesTest {
 
     @Test
     void violation_of_a_declared_foreign_key_is_discarded_only_on_h2() {
-        assertThat(compare("badge", true, rows("badge", false, 3)))
-                .isEmpty();
-        assertThat(compare("badge", false, rows("badge", false, 3)))
-                .isPresent();
+        assertThat(compare("badge", true, rows("badge", false, 3))).isEmpty();
+        assertThat(compare("badge", false, rows("badge", false, 3))).isPresent();
     }
 
     @Test
@@ -79,10 +72,7 @@ class SerialOutcomesTest {
         outcomes.learn("A", rows("badge", false, 1, 2));
         outcomes.learn("A", rows("badge", false, 3, 4));
 
-        assertThat(outcomes.compare(
-                        rows("badge", false, 5),
-                        List.of("A"),
-                        RACE))
+        assertThat(outcomes.compare(rows("badge", false, 5), List.of("A"), RACE))
                 .isPresent();
     }
 
@@ -105,8 +95,7 @@ class SerialOutcomesTest {
     }
 
     private static Optional<Mismatch> compareTickets(SerialOutcomes outcomes, String actual) {
-        return outcomes.compare(
-                tickets(actual), List.of("A"), RACE);
+        return outcomes.compare(tickets(actual), List.of("A"), RACE);
     }
 
     @ParameterizedTest
@@ -161,10 +150,7 @@ class SerialOutcomesTest {
         outcomes.learn("A", rows("badge", true));
 
         assertThat(outcomes.unstableTables()).containsExactly("badge");
-        assertThat(outcomes.compare(
-                        rows("badge", true, 2, 3),
-                        List.of("A"),
-                        RACE))
+        assertThat(outcomes.compare(rows("badge", true, 2, 3), List.of("A"), RACE))
                 .isEmpty();
     }
 }
