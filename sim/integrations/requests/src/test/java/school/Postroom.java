@@ -23,6 +23,7 @@ class Postroom implements DisposableBean {
     private final ExecutorService listeners = Executors.newCachedThreadPool();
     private final ScheduledExecutorService jobs = Executors.newSingleThreadScheduledExecutor();
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the jobs run until the context is closed
     Postroom(JdbcTemplate jdbc, PlatformTransactionManager transactions) {
         this.jdbc = jdbc;
         transaction = new TransactionTemplate(transactions);

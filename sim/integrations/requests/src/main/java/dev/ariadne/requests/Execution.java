@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +34,11 @@ final class Execution implements Tracer {
     private final Intervention intervention;
     private final boolean keepsStacks;
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final AtomicInteger commitsOfChanges = new AtomicInteger();
     private final long startNanos = System.nanoTime();
     private volatile long latestNanos = startNanos;
     private volatile boolean isInStatement;
     private volatile boolean isFailing;
-    private volatile int commitsOfChanges;
     private volatile int status = SERVER_ERROR;
     private volatile String content = "";
     private volatile String exception = "";
@@ -107,7 +108,7 @@ final class Execution implements Tracer {
         isInStatement = false;
         latestNanos = System.nanoTime();
         boolean isLost = outcome.commitsChange() && intervention.afterCommit();
-        commitsOfChanges = commitsOfChanges + (outcome.commitsChange() ? 1 : 0);
+        commitsOfChanges.addAndGet(outcome.commitsChange() ? 1 : 0);
         Fault fault = isFailing ? Fault.RESET : isLost ? Fault.LOST_RESPONSE : Fault.NONE;
         statements.add(outcome.of(step, fault, /* inBackground= */ false, keepsStacks));
         return isLost;
@@ -166,7 +167,7 @@ final class Execution implements Tracer {
 
     /** Returns how many of those commits have changed a row. */
     int commitsOfChanges() {
-        return commitsOfChanges;
+        return commitsOfChanges.get();
     }
 
     boolean hasBackgroundWork() {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Removes the parts of a difference that a correct service can leave too. If nothing remains, the difference counts as not compared, and the summary
@@ -114,12 +115,10 @@ final class HarmlessDifferences {
         removeColumns("only the keys of new rows differ", numbered, column -> {
             Set<String> wanted = TableRoles.valuesOf(expected, column);
             Set<String> found = TableRoles.valuesOf(actual, column);
-            return wanted.size() == found.size()
-                    && (roles.allocated.contains(column)
-                            || TableRoles.valuesOf(remaining.times(-1), column).stream()
-                                            .allMatch(value -> isNewKey(column, value))
-                                    && TableRoles.valuesOf(remaining, column).stream()
-                                            .allMatch(value -> isNewKey(column, value)));
+            boolean hasOnlyNewKeys = Stream.of(remaining, remaining.times(-1))
+                    .flatMap(rows -> TableRoles.valuesOf(rows, column).stream())
+                    .allMatch(value -> isNewKey(column, value));
+            return wanted.size() == found.size() && (hasOnlyNewKeys || roles.allocated.contains(column));
         });
     }
 

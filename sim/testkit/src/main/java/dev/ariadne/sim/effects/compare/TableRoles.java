@@ -1,6 +1,5 @@
 package dev.ariadne.sim.effects.compare;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Longs;
@@ -252,8 +251,7 @@ final class TableRoles {
                         .distinct()
                         .anyMatch(column -> samples.stream()
                                 .allMatch(sample -> valuesOf(sample, column)
-                                        .containsAll(
-                                                valuesOf(sample, new Column(parent, Iterables.getOnlyElement(key))))));
+                                        .containsAll(valuesOf(sample, new Column(parent, key.get(0))))));
     }
 
     static Set<String> valuesOf(Counts changes, Column column) {
