@@ -86,9 +86,9 @@ final class SpringService implements Service, BeanPostProcessor {
             Map<?, ?> targets = (Map<?, ?>) router.flatMap(each -> ROUTER.call(each, "getResolvedDataSources"))
                     .orElse(Map.of());
             usual.ifPresent(target -> pending.addFirst((DataSource) target));
-            targets.keySet().stream()
-                    .sorted(Comparator.comparing(String::valueOf))
-                    .forEach(key -> pending.add((DataSource) targets.get(key)));
+            targets.entrySet().stream()
+                    .sorted(Comparator.comparing(target -> String.valueOf(target.getKey())))
+                    .forEach(target -> pending.add((DataSource) target.getValue()));
             if (usual.isEmpty() && targets.isEmpty()) {
                 sources.add(source);
             }
