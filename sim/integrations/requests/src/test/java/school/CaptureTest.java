@@ -66,7 +66,8 @@ class CaptureTest {
         @Test
         @Order(2)
         void addsRoom() throws Exception {
-            assertThat(entities.createQuery("from Room").getResultList()).isEmpty();
+            assertThat(entities.createQuery("from Room", Hostel.Room.class).getResultList())
+                    .isEmpty();
             mvc.perform(post("/rooms")).andExpect(status().isOk());
         }
 
@@ -77,7 +78,8 @@ class CaptureTest {
             for (int count = 0; count < 20; count++) {
                 entities.persist(new Hostel.Room());
             }
-            assertThat(entities.createQuery("from Room").getResultList()).hasSize(21);
+            assertThat(entities.createQuery("from Room", Hostel.Room.class).getResultList())
+                    .hasSize(21);
         }
     }
 
