@@ -1,9 +1,14 @@
 package dev.ariadne.sim.effects.rows;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import com.google.common.primitives.Longs;
+import com.google.gson.JsonElement;
+import dev.ariadne.sim.text.StrictJson;
 import java.io.Serializable;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -156,7 +161,26 @@ public final class ResponseForm implements Serializable {
         return !members.keySet().containsAll(required.keySet())
                 && !namesItsEntity
                 && !keepsMostConstants(differing)
-                && (hasNewMember(members) || differing.keySet().stream().anyMatch(members::containsKey));
+                && (hasNewMember(members)
+                        || (differing.keySet().stream().anyMatch(members::containsKey)
+                                && !hasOnlyShorterLists(body, members, differing)));
+    }
+
+    /** Returns whether a JSON body differs only in the elements of lists that it still has, and in lower numbers, which may count those elements. */
+    private static boolean hasOnlyShorterLists(String body, Map<String, String> members, Map<String, Value> differing) {
+        Optional<JsonElement> json = StrictJson.parse(body);
+        return differing.entrySet().stream().allMatch(each -> {
+            String list = listOf(each.getKey());
+            if (!list.equals(each.getKey())) {
+                String pointer = list.substring(0, list.length() - 1);
+                return json.flatMap(root -> pointer.isEmpty() ? Optional.of(root) : StrictJson.at(root, pointer))
+                        .filter(JsonElement::isJsonArray)
+                        .isPresent();
+            }
+            Long usual = Longs.tryParse(Strings.nullToEmpty(each.getValue().text));
+            Long actual = Longs.tryParse(members.getOrDefault(each.getKey(), ""));
+            return usual != null && actual != null && 0 <= actual && actual < usual;
+        });
     }
 
     /** Returns the required members that are missing or have another value. */

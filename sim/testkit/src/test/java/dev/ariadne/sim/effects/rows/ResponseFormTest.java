@@ -79,6 +79,12 @@ class ResponseFormTest {
             {"code":200,"data":{"title":"new"}}  | {"code":200,"data":null}            | false
             {"id":"{id}","state":"paid","by":1}  | {"id":"{id}","state":"new"}         | false
             [{"title":"new"}]                    | []                                  | false
+            [{"s":"a"},{"s":"b"}]                | [{"s":"b"}]                         | false
+            {"total":1,"items":[{"s":"a"}]}      | {"total":0,"items":[]}              | false
+            {"rc":0,"items":[{"s":"a"}]}         | {"rc":9,"items":[]}                 | true
+            {"rc":0,"items":[{"s":"a"}]}         | {"rc":-1,"items":[]}                | true
+            {"rc":1,"items":[{"s":"a"}]}         | {"rc":0,"items":null}               | true
+            {"rc":1,"items":[{"s":"a"}]}         | {"rc":0,"items":[],"msg":"x"}       | true
             new                                  | old                                 | false
             """)
     void read_is_an_error_only_if_something_else_has_replaced_its_data(String samples, String body, boolean isError) {
