@@ -20,6 +20,7 @@ import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,9 @@ final class Differences {
     private final Specification specification;
     private final Comparison comparison;
     private final List<Operation> operations;
+
+    /** The larger case in which version 0.7.0 reported a case. It did not separate a history from the other rows without an owner. */
+    private final Map<Case, Case> formerCases = new HashMap<>();
 
     /** @param operation null if no operation is known to have caused the difference */
     private record Case(
@@ -60,12 +64,13 @@ final class Differences {
     List<Difference> all(Counts wrongCommon) {
         Stream<Case> ofOwners = comparison.findings.mismatches.stream()
                 .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), "", each.former()));
-        Stream<Case> ofCommon = Stream.of(
-                        wrongCommon.filter(row -> row.isWhole() && !isHistory(row.table())),
-                        wrongCommon.filter(row -> row.isWhole() && isHistory(row.table())),
-                        wrongCommon.filter(row -> !row.isWhole()))
-                .filter(excess -> !excess.isEmpty())
-                .map(this::caseOf);
+        Counts ownerless = wrongCommon.filter(Row::isWhole);
+        List<Case> parts = casesOf(
+                ownerless.filter(row -> !isHistory(row.table())), ownerless.filter(row -> isHistory(row.table())));
+        if (parts.size() > 1) {
+            parts.forEach(part -> formerCases.put(part, caseOf(ownerless)));
+        }
+        Stream<Case> ofCommon = Stream.concat(parts.stream(), casesOf(wrongCommon.minus(ownerless)).stream());
         List<Case> cases = new ArrayList<>();
         ListMultimap<String, Case> ofHistories = LinkedListMultimap.create();
         Stream.concat(ofOwners, ofCommon).forEach(found -> {
@@ -139,7 +144,8 @@ final class Differences {
     }
 
     /** Version 0.7.0 omitted counters, times and errors from an ID if their names suggested that, and doubted a difference only in them. */
-    private List<Former> formersOf(Case found) {
+    private List<Former> formersOf(Case current) {
+        Case found = formerCases.getOrDefault(current, current);
         if (found.former != null) {
             return List.of(found.former);
         }
@@ -180,13 +186,21 @@ final class Differences {
                         && (specification.counters().contains(column)
                                 || specification.counters().containsShared(column.place())
                                 || List.of(line.before(), line.after()).contains(StoredRow.TIME)
-                                || line.before().equals("null")));
+                                || line.before().equals("null")
+                                || specification.states().valuesOf(column).equals(Set.of("0"))));
     }
 
     private Evidence evidenceOf(Case found) {
         return Evidence.of(Evidence.Kind.REQUEST, subjectOf(found))
                 .and(found.diff.evidence())
                 .and(found.diff.evidenceOfAmounts());
+    }
+
+    private List<Case> casesOf(Counts... excesses) {
+        return Stream.of(excesses)
+                .filter(excess -> !excess.isEmpty())
+                .map(this::caseOf)
+                .toList();
     }
 
     private Case caseOf(Counts excess) {
