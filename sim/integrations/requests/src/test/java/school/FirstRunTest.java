@@ -25,7 +25,8 @@ class FirstRunTest {
     void finding_of_the_first_run_is_printed_before_the_summary_and_replays_with_its_hash() {
         String report = run(Examples.Dependent.class).get(0);
 
-        assertThat(console()).containsSubsequence("Wrong data", "Conflict on course", "Ariadne simulated", "Wrong data");
+        assertThat(console())
+                .containsSubsequence("Wrong data", "Conflict on course", "Ariadne simulated", "Wrong data");
         assertThat(BuildTool.top().resolve(find("-Dsim.plan=([^\\s']+)", report)))
                 .as("the decisions of the first run")
                 .content()

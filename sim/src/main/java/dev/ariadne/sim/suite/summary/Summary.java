@@ -1,11 +1,11 @@
 package dev.ariadne.sim.suite.summary;
 
-import dev.ariadne.sim.suite.requests.Call;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.suite.requests.Call;
 import dev.ariadne.sim.suite.summary.JvmResults.Search;
 import dev.ariadne.sim.suite.summary.TestResult.Status;
 import dev.ariadne.sim.text.Quantities;
@@ -80,7 +80,7 @@ final class Summary {
         }
         addGapsOfEndpoints();
         for (JvmResults jvm : jvms) {
-            jvm.differences().forEach(sentence -> notChecked.put(sentence, Set.of()));
+            jvm.differences().forEach(sentence -> notChecked.putIfAbsent(sentence, new LinkedHashSet<>()));
             jvm.tests().stream()
                     .sorted(Comparator.comparing(test -> !test.isLeftToOrdinaryBuild()))
                     .forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
@@ -228,8 +228,11 @@ final class Summary {
                     + Quantities.count(countEndpoints(), "write endpoint") + ", and raced "
                     + number(requests().filter(Endpoint.Request::isRaced).count()) + " of "
                     + Quantities.count(requests().count(), "write request") + "."
-                    + optional("Requests that the service rejects, or that cannot be replayed",
-                            requests().filter(request -> !request.isReplayable()).count()));
+                    + optional(
+                            "Requests that the service rejects, or that cannot be replayed",
+                            requests()
+                                    .filter(request -> !request.isReplayable())
+                                    .count()));
         }
         if (tests().anyMatch(TestResult::isLeftToOrdinaryBuild)) {
             totals.add("A test without a verdict has not passed on a machine. Its requests still count."

@@ -58,7 +58,7 @@ class FairChooserTest {
     @Test
     void early_endpoints_leave_time_for_those_of_a_later_context() {
         assertThat(explorations(50, 1, Duration.ofSeconds(2)))
-                .contains("PARTNERS")
+                .contains("ALL")
                 .filteredOn("OWN"::equals)
                 .hasSize(50);
         assertThat(budget.isSpent()).isFalse();
