@@ -151,6 +151,19 @@ final class Examples {
         }
     }
 
+    @ContextConfiguration(classes = Mailroom.class)
+    static class Mail extends Base {
+        @Test
+        void sendsLetter() throws Exception {
+            send(post("/letters"));
+        }
+
+        @Test
+        void sendsParcel() throws Exception {
+            send(post("/parcels"));
+        }
+    }
+
     @ContextConfiguration(classes = Bonuses.class)
     static class Bonus extends Base {
         @Test

@@ -37,6 +37,16 @@ class FirstRunTest {
     }
 
     @Test
+    void endpoint_gets_a_new_process_after_a_fault_has_ended_a_worker() throws IOException {
+        run(Examples.Mail.class);
+
+        assertThat(summary())
+                .startsWith("Ariadne simulated 2 of 2 tests: 2 passed")
+                .as("each endpoint has had a live worker until its own fault")
+                .contains("POST /letters, POST /parcels: After a failed commit, its background work no longer runs");
+    }
+
+    @Test
     void test_that_fails_on_a_machine_supplies_its_requests_and_has_no_verdict() throws IOException {
         assertThat(run(Examples.WithClock.class)).singleElement().asString().startsWith("Wrong data");
 
