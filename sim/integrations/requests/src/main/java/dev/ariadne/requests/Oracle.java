@@ -43,6 +43,9 @@ final class Oracle {
     private final Circumstances.Statements usual;
     private final int usualBackgroundCommits;
 
+    /** Whether each of two different requests is rejected after the other one. */
+    private final boolean areRivals;
+
     Oracle(Bench bench, Samples samples, Request a, Request b)
             throws SQLException, InterruptedException, NotCheckableException {
         this.bench = bench;
@@ -66,11 +69,18 @@ final class Oracle {
         }
         usual = new Circumstances.Statements(
                 sqlOf(executions, each -> each.statements), sqlOf(executions, each -> each.background));
+        areRivals = !a.equals(b) && rejectsSecond(List.of(a, b)) && rejectsSecond(List.of(b, a));
         usualBackgroundCommits = samples.alone(a).background().commits();
         ignoreUnrelatedTables();
         for (Map.Entry<String, List<Request>> order : orders.entrySet()) {
             samples.of(order.getValue()).forEach(sample -> outcomes.learn(order.getKey(), sample.tables()));
         }
+    }
+
+    private boolean rejectsSecond(List<Request> order)
+            throws SQLException, InterruptedException, NotCheckableException {
+        return samples.of(order).stream()
+                .noneMatch(sample -> sample.executions().get(1).isAcknowledged());
     }
 
     private static List<String> sqlOf(List<Execution> executions, Function<Execution, List<Statement>> statements) {
@@ -178,7 +188,7 @@ final class Oracle {
         } else if (!a.equals(b)) {
             boolean hasDeletion =
                     a.endpoint().startsWith("DELETE ") || b.endpoint().startsWith("DELETE ");
-            return hasDeletion ? Event.RACE_WITH_DELETION : Event.RACE;
+            return hasDeletion ? Event.RACE_WITH_DELETION : areRivals ? Event.RACE_OF_RIVALS : Event.RACE;
         }
         return a.endpoint().startsWith("PUT ") ? Event.RACE_OF_IDEMPOTENT_COPIES : Event.RACE_OF_COPIES;
     }

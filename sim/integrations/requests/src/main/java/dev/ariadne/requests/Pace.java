@@ -29,7 +29,7 @@ final class Pace {
     /** The work counts as complete after these times without a write, unless a probe has seen longer pauses. */
     private static final Duration QUICK_QUIET = Duration.ofMillis(100);
 
-    private static final Duration CAREFUL_QUIET = Duration.ofSeconds(3);
+    static final Duration CAREFUL_QUIET = Duration.ofSeconds(3);
 
     /** A poller with a shorter interval could have reacted to a probe so quickly that it resembled a listener. */
     private static final Duration FAST_POLLER = Duration.ofSeconds(1);

@@ -111,6 +111,9 @@ final class Pair {
                 coverage.gaps.add("The values of " + String.join(", ", masked)
                         + " are not compared exactly, because they differ between equal serial runs.");
             }
+            if (oracle.outcomes.hasIgnoredOrphans()) {
+                coverage.gaps.add("Some experiments are not compared, because H2 has let them violate a foreign key.");
+            }
             oracle.routineTables.forEach(table -> coverage.gaps.add("The rows of " + table
                     + " are not compared, because the service changes them without any request."));
         }

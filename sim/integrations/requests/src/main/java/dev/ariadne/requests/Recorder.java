@@ -147,6 +147,8 @@ public final class Recorder {
                 throw new NotCheckableException(
                         "It uses a database that its data source selects only during the request.");
             }
+            // Later tests may need the rows that the listeners of this test are still writing.
+            Thread.sleep(Pace.CAREFUL_QUIET.toMillis());
             Snapshot end = before.readAgain();
             List<KeyCounters> counters = before.advanceCounters();
             try {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.compare.Difference;
 import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.SqlTables;
 import java.util.ArrayList;
@@ -40,6 +41,14 @@ class AnomalyTest {
                 .isTrue();
         assertThat(partial.hasCauseOf(anomaly(Subject.fault("PUT /items"), "stock")))
                 .isFalse();
+    }
+
+    @Test
+    void accepted_question_of_an_earlier_version_still_names_its_finding() {
+        assertThat(anomaly(Subject.race("POST /users", "POST /users"), "user").formerIds())
+                .containsExactly(FindingId.of(
+                        "Doubtful data a race of two requests POST /users",
+                        Evidence.of(Evidence.Kind.TABLE, "user").text()));
     }
 
     private static Anomaly failureAt(String endpoint, String sql) {

@@ -17,6 +17,8 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
         RACE,
         /** Like {@link #RACE}, and one of the requests is a deletion. */
         RACE_WITH_DELETION,
+        /** Like {@link #RACE}, although each serial order rejects its second request, as with two users who take the last seat. */
+        RACE_OF_RIVALS,
         /** A request has raced with its copy, and both have succeeded. */
         RACE_OF_COPIES,
         /** Like {@link #RACE_OF_COPIES}, for a method that HTTP defines as idempotent. */
@@ -37,7 +39,7 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
         }
 
         boolean hasFailure() {
-            return this != RACE && this != RACE_WITH_DELETION && !isOfCopies();
+            return this != RACE && this != RACE_WITH_DELETION && this != RACE_OF_RIVALS && !isOfCopies();
         }
 
         boolean hasFault() {

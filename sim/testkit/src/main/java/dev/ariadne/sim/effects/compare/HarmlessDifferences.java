@@ -64,9 +64,13 @@ final class HarmlessDifferences {
                 table -> event == Event.IGNORED_FAILURE && isLog(table) && hasOnlyMissingRows(table));
     }
 
-    /** A new entity without amounts resembles an entry of a log. After a fault, the first write of a request is usually such an entity. */
+    /**
+     * A new entity without amounts resembles an entry of a log. After a fault, the first write of a request is usually such an entity. So is the extra
+     * row of two rivals, because the rejected attempt of a serial order does not add that row.
+     */
     private boolean isLog(String table) {
         return roles.logs.contains(table)
+                && circumstances.event() != Event.RACE_OF_RIVALS
                 && (roles.attemptLogs.contains(table)
                         || !circumstances.event().hasFault()
                         || !circumstances.usual().isWrittenFirst(table));

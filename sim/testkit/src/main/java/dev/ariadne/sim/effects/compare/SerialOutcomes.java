@@ -70,6 +70,8 @@ public final class SerialOutcomes {
     /** The most rows that violate a declared foreign key after any serial order. They are counted only on H2. */
     private long mostSerialOrphans;
 
+    private boolean hasIgnoredOrphans;
+
     /** Null until a comparison needs the masks of the current samples. */
     private @Nullable Masks masks;
 
@@ -130,6 +132,11 @@ public final class SerialOutcomes {
         return SimThread.simulate(this::findUnstableTables);
     }
 
+    /** Returns whether an experiment has not been compared, because H2 has let it violate a foreign key. */
+    public boolean hasIgnoredOrphans() {
+        return hasIgnoredOrphans;
+    }
+
     /** Returns the masks that may have hidden a wrong value from a comparison. The mask of a generated key hides none. */
     public List<ColumnMask> lossyMasks() {
         return SimThread.simulate(() -> {
@@ -184,7 +191,10 @@ public final class SerialOutcomes {
                             .map(compared)
                             .map(expected -> new Candidate(order, expected, diff(expected, actual, unmasked))));
             Candidate closest = OrderRules.closest(candidates, Candidate::diff).orElseThrow();
-            if (closest.diff.lines.isEmpty() || (isOnH2 && countOrphans(end) > mostSerialOrphans)) {
+            if (closest.diff.lines.isEmpty()) {
+                return Optional.empty();
+            } else if (isOnH2 && countOrphans(end) > mostSerialOrphans) {
+                hasIgnoredOrphans = true;
                 return Optional.empty();
             }
             TableRoles roles = rolesOf(circumstances, compared);

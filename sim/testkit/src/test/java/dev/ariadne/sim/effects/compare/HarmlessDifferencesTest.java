@@ -130,6 +130,14 @@ class HarmlessDifferencesTest {
     }
 
     @Test
+    void second_booking_of_the_last_seat_is_not_an_entry_of_a_log() {
+        Service seats = new Service(UPDATE_AND_INSERT, "1,1|", "1,0|k,ada", "1,0|k,ada");
+
+        assertThat(seats.excuses(Event.RACE, "1,0|k,ada l,eve")).isTrue();
+        assertThat(seats.excuses(Event.RACE_OF_RIVALS, "1,0|k,ada l,eve")).isFalse();
+    }
+
+    @Test
     void entity_of_a_failed_attempt_is_not_a_log_but_a_later_entry_may_describe_the_failure() {
         Statements entityFirst = new Statements(List.of("insert into y values (?)", "update x set a = ?"), List.of());
         String[] serial = {"1,0|", "1,5|k,ok", "1,10|k,ok l,ok"};

@@ -67,6 +67,18 @@ class SerialOutcomesTest {
     }
 
     @Test
+    void discarded_violation_of_a_foreign_key_is_noted() {
+        SerialOutcomes outcomes = new SerialOutcomes(rows("badge", true), true);
+        outcomes.learn("A", rows("badge", true, 1));
+        outcomes.learn("A", rows("badge", true, 2));
+
+        outcomes.compare(rows("badge", true, 3), List.of("A"), RACE);
+        assertThat(outcomes.hasIgnoredOrphans()).isFalse();
+        outcomes.compare(rows("badge", false, 3), List.of("A"), RACE);
+        assertThat(outcomes.hasIgnoredOrphans()).isTrue();
+    }
+
+    @Test
     void orphan_that_a_serial_order_also_leaves_does_not_hide_a_mismatch_on_h2() {
         SerialOutcomes outcomes = new SerialOutcomes(rows("badge", false), true);
         outcomes.learn("A", rows("badge", false, 1, 2));
