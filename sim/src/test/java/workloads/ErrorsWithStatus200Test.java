@@ -54,6 +54,9 @@ class ErrorsWithStatus200Test {
         private boolean changesItsCodeAfterOutage;
         private boolean hasHadOutage;
 
+        /** The number of the successful write whose response is wrong. */
+        private int wrongSuccess;
+
         void serve() throws Exception {
             session = "s=" + UUID.randomUUID();
             HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
@@ -75,14 +78,18 @@ class ErrorsWithStatus200Test {
             } else if (!session.equals(exchange.getRequestHeaders().getFirst("Cookie"))) {
                 return "<html><h1>Who are you?</h1></html>";
             } else if (exchange.getRequestMethod().equals("GET")) {
-                return reachesDatabase() ? success(rows.containsKey(id) ? "{\"state\":\"open\"}" : "null") : ERROR;
+                return reachesDatabase()
+                        ? success(rows.containsKey(id) ? "{\"state\":\"" + rows.get(id) + "\"}" : "null")
+                        : ERROR;
+            } else if (exchange.getRequestMethod().equals("PUT")) {
+                return reachesDatabase() && rows.replace(id, "paid") != null ? success("null") : ERROR;
             } else if (rows.containsKey(id) || (savesKeyFirst && !requestKeys.add(id))) {
                 return toRepetition;
             } else if (!reachesDatabase()) {
                 return duringOutage;
             }
             rows.put(id, "open");
-            return success("\"" + ++successes + "\"");
+            return ++successes == wrongSuccess ? "{\"code\":80}" : success("\"" + successes + "\"");
         }
 
         private String success(String data) {
@@ -122,12 +129,16 @@ class ErrorsWithStatus200Test {
         private String[] ignored = {};
         private boolean checksEffects = true;
 
-        private void run(Sim sim, boolean killsApp) {
-            Machine db = sim.server("db", () -> {
+        private static Machine startDatabase(Sim sim) {
+            return sim.server("db", () -> {
                         HttpServer.create(new InetSocketAddress(8080), 0).start();
                         Thread.sleep(Long.MAX_VALUE);
                     })
                     .readyOnPort(8080);
+        }
+
+        private void run(Sim sim, boolean killsApp) {
+            Machine db = startDatabase(sim);
             Machine app = sim.server("app", orders::serve).readyOnPort(8080);
             Workload load = sim.workload("user", script).threads(1).recoveringWithin(Duration.ofSeconds(30));
             if (checksEffects) {
@@ -189,6 +200,37 @@ class ErrorsWithStatus200Test {
         }
 
         @SimTest(seeds = 3)
+        void final_check_of_two_writes(Sim sim) {
+            checksEffects = false;
+            script.put("/{id}", "").afterRecovery().get("/{id}").expectJson("/data/state", "paid");
+            run(sim, false);
+        }
+
+        @SimTest(seeds = 3)
+        void error_that_follows_a_lost_write(Sim sim) {
+            orders.duringOutage = "{\"code\":200,\"msg\":null,\"data\":\"70000\"}";
+            final_check_of_two_writes(sim);
+        }
+
+        @SimTest(seeds = 3)
+        void expected_success_of_another_form(Sim sim) {
+            orders.duringOutage = "{\"code\":200,\"data\":{\"node\":\"b\"}}";
+            script.expectJson("/code", "200");
+            run(sim, false);
+        }
+
+        @SimTest(seeds = 1)
+        void wrong_response_without_faults(Sim sim) {
+            orders.wrongSuccess = 300; // the learning needs fewer writes
+            script.expectJson("/code", "200");
+            startDatabase(sim);
+            sim.server("app", orders::serve).readyOnPort(8080);
+            Workload load = sim.workload("user", script).threads(1).every(Duration.ofMillis(10));
+            load.checkingEffects().observing(orders::tables);
+            sim.run();
+        }
+
+        @SimTest(seeds = 3)
         void no_recovery(Sim sim) {
             orders.staysBroken = true;
             run(sim, false);
@@ -209,21 +251,35 @@ class ErrorsWithStatus200Test {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one_body_for_errors_and_repetitions", "success_that_changes_its_form", "final_check"})
+    @ValueSource(
+            strings = {
+                "one_body_for_errors_and_repetitions",
+                "success_that_changes_its_form",
+                "final_check",
+                "final_check_of_two_writes"
+            })
     void correct_service_passes(String sample) {
         assertThat(SAMPLES.failures(sample, "shrink=0")).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"usual_body", "success_with_a_warning", "replayed_response"})
+    @ValueSource(
+            strings = {"usual_body", "success_with_a_warning", "replayed_response", "expected_success_of_another_form"})
     void lost_write_fails(String sample) {
         assertThat(SAMPLES.report(sample, "failures=1", "shrink=0")).contains("Wrong data", "orders");
     }
 
-    @Test
-    void lost_write_fails_the_final_check() {
-        assertThat(SAMPLES.report("final_check_with_usual_body", "failures=1", "shrink=0"))
+    @ParameterizedTest
+    @ValueSource(strings = {"final_check_with_usual_body", "error_that_follows_a_lost_write"})
+    void lost_write_fails_the_final_check(String sample) {
+        assertThat(SAMPLES.report(sample, "failures=1", "shrink=0"))
                 .contains("The service had acknowledged the writes");
+    }
+
+    @Test
+    void expectations_apply_to_an_unusual_response_without_faults() {
+        assertThat(SAMPLES.report("wrong_response_without_faults", "failures=1", "shrink=0"))
+                .contains("{\"code\":80}");
     }
 
     @Test

@@ -101,6 +101,10 @@ public final class Alarms {
             key.add(List.of(each.getStackTrace()));
             key.add(Evidence.identify(each, Wording.of(each)));
         }
+        // The differences in a history share one ID, but an entry of version 0.7.0 accepts only one of them.
+        if (name.equals(GenericCheck.WRONG_DATA.title) && where instanceof Alarm alarm) {
+            alarm.formers().forEach(former -> key.add(keyOf(former.title(), former.alarm())));
+        }
         return key;
     }
 

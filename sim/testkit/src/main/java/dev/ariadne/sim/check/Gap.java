@@ -1,14 +1,21 @@
 package dev.ariadne.sim.check;
 
+import java.util.function.LongFunction;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that a passing run does not cover. A gap is an entry of the list "Not checked", and never fails a test.
  *
  * @param key is equal for the gaps that the list shows as one entry
+ * @param tally is null unless the entry counts events
  */
 @Internal
-public record Gap(Kind kind, String key, String description) {
+public record Gap(
+        Kind kind, String key, String description, @Nullable Tally tally) {
+    /** A number of events, and the description of any such number. */
+    public record Tally(long count, LongFunction<String> wording) {}
+
     /** The kinds are declared in the order of their importance. */
     public enum Kind {
         TURNED_OFF,
@@ -31,5 +38,20 @@ public record Gap(Kind kind, String key, String description) {
 
     public Gap(Kind kind, String description) {
         this(kind, description, description);
+    }
+
+    public Gap(Kind kind, String key, String description) {
+        this(kind, key, description, null);
+    }
+
+    public static Gap counting(Kind kind, String key, long count, LongFunction<String> wording) {
+        return new Gap(kind, key, wording.apply(count), new Tally(count, wording));
+    }
+
+    /** Returns the entry for this gap and a later one with the same key. */
+    public Gap plus(Gap later) {
+        return tally == null || later.tally == null
+                ? this
+                : counting(kind, key, tally.count + later.tally.count, tally.wording);
     }
 }

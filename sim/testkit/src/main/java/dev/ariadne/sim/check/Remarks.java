@@ -26,7 +26,7 @@ public final class Remarks {
     }
 
     public void add(Gap gap) {
-        gaps.putIfAbsent(gap.key(), gap);
+        gaps.merge(gap.key(), gap, Gap::plus);
     }
 
     private static String keyOf(String text) {

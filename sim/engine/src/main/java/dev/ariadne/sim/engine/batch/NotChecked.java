@@ -53,7 +53,7 @@ public final class NotChecked {
 
     void add(Gap gap) {
         if (gaps.size() < GAPS_MAX || gap.kind() != Kind.LIMIT) {
-            gaps.putIfAbsent(gap.key(), gap);
+            gaps.merge(gap.key(), gap, Gap::plus);
         }
     }
 

@@ -46,6 +46,9 @@ final class ClientView {
     /** The reads that were not compared for some operation, because its client may lack a cookie. */
     final Set<String> readsWithoutCookie = new TreeSet<>();
 
+    /** The writes of which a racing copy has reported that it has changed nothing. */
+    final Set<String> losersOfRaces = new TreeSet<>();
+
     /** The responses that no serial order has. */
     static final class Mismatches {
         /** The mismatches that are findings by themselves. */
@@ -185,8 +188,30 @@ final class ClientView {
         // Under READ COMMITTED, each of two racing requests may return the entity without the change of the other one.
         return successes.stream()
                 .filter(attempt -> sameStatuses.stream().noneMatch(trial -> hasBody.test(trial, attempt)))
+                .filter(attempt -> !excuseLoser(operation, attempt, successes))
                 .findFirst()
                 .map(wrong -> firstMismatch(Kind.RESPONSE, operation, List.of(wrong), sameStatuses.get(0), hasBody));
+    }
+
+    /**
+     * Returns whether a response differs from that of its racing copy only in a 0 instead of a 1, and notes that. Both copies may find a row, which only
+     * one of them then changes. The other copy's response is still compared.
+     */
+    private boolean excuseLoser(Operation operation, Attempt attempt, List<Attempt> successes) {
+        Row loser = masks.apply(responses.rowOf(attempt, operation));
+        boolean hasLost = operation.isRace
+                && successes.stream()
+                        .filter(copy -> copy.step == attempt.step)
+                        .map(copy -> masks.apply(responses.rowOf(copy, operation)))
+                        .anyMatch(winner -> winner.differences(loser).size() == 1
+                                && winner.differences(loser).stream()
+                                        .allMatch(name -> winner.wholeValueOf(name)
+                                                        .equals("1")
+                                                && loser.wholeValueOf(name).equals("0")));
+        if (hasLost) {
+            losersOfRaces.add(responses.nameOf(attempt.step));
+        }
+        return hasLost;
     }
 
     /** Says whether a trial has a response like that of an attempt. */

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.effects.compare;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.ariadne.sim.effects.compare.Specification.Effect;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
@@ -88,10 +90,16 @@ final class CommonData {
         return new Excess(excess, wrong);
     }
 
-    /** A compensation writes a shared row once more, and background work may combine several writes. */
+    /**
+     * A compensation writes a shared row once more, and background work may combine several writes. A row has only one version, so two counters of a row
+     * that are both wrong show wrong data.
+     */
     private Counts countedWritesIn(Counts excess) {
-        return excess.filter(row -> row.isNumber()
-                && specification.counters().containsShared(row.place())
+        Counts counted =
+                excess.filter(row -> row.isNumber() && specification.counters().containsShared(row.place()));
+        Multiset<List<String>> countersOfRows = HashMultiset.create();
+        counted.rows().forEach(row -> countersOfRows.add(List.of(row.table(), row.sharedRow())));
+        return counted.filter(row -> countersOfRows.count(List.of(row.table(), row.sharedRow())) == 1
                 && (excess.get(row).signum() > 0 || specification.learned.lateTables.contains(row.table())));
     }
 

@@ -89,7 +89,7 @@ final class Differences {
         return Stream.concat(
                         Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
                                 .map(this::describeFailure),
-                        ofHistories.keySet().stream().map(table -> describeHistory(table, ofHistories.get(table))))
+                        ofHistories.keySet().stream().flatMap(table -> describeHistory(table, ofHistories.get(table))))
                 .toList();
     }
 
@@ -125,8 +125,16 @@ final class Differences {
         return new Difference(found.step(), found.identity(), found.evidence(), found.data(), formersOf(first));
     }
 
-    /** No check can distinguish a lost entry of an audit log from one of a ledger. The user decides that once for the table. */
-    private Difference describeHistory(String table, List<Case> group) {
+    /**
+     * No check can distinguish a lost entry of an audit log from one of a ledger. The user decides that once for the table, so its differences share one
+     * ID. They remain separate, because an entry of version 0.7.0 must accept only the difference that it has named.
+     */
+    private Stream<Difference> describeHistory(String table, List<Case> cases) {
+        return Multimaps.asMap(Multimaps.index(cases, this::formersOf)).values().stream()
+                .map(group -> describeEntries(table, group));
+    }
+
+    private Difference describeEntries(String table, List<Case> group) {
         Case first = group.get(0);
         List<String> remarks = new ArrayList<>(first.remark.lines().toList());
         remarks.add("This finding covers every difference in " + table + ". If that table is only a log, add "
@@ -137,10 +145,7 @@ final class Differences {
                 found.identity(),
                 found.evidence(),
                 found.data(),
-                group.stream()
-                        .flatMap(each -> formersOf(each).stream())
-                        .distinct()
-                        .toList());
+                formersOf(first));
     }
 
     /** Version 0.7.0 omitted counters, times and errors from an ID if their names suggested that, and doubted a difference only in them. */

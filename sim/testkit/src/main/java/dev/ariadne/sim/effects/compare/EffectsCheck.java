@@ -68,6 +68,7 @@ public final class EffectsCheck {
         priming = observer.prime();
         Learned learned = learning.get();
         observer.reader.addReferences(learned.references);
+        observer.reader.addAmounts(learned.amounts);
         service.idle(learned.commonWait);
         Masks masks = learned.masks.copy();
         masks.hideValuesOfRun(learned.primed, observer.share(learned.sharedRows));
@@ -314,6 +315,8 @@ public final class EffectsCheck {
         invisiblePlaces.forEach((place, reason) -> gaps.add("the data in " + place + ", because " + reason));
         clientView.readsWithoutCookie.forEach(read -> gaps.add("the result of " + read
                 + " after a write without an acknowledgement, because its client may lack a cookie"));
+        clientView.losersOfRaces.forEach(write -> gaps.add("the response of a racing copy of " + write
+                + ", because it has a 0 where the other copy has a 1, and may count the changed rows"));
         return gaps;
     }
 

@@ -32,6 +32,9 @@ public final class Learned implements Serializable {
     /** The table to which each column refers that the schema does not declare as a foreign key. */
     public final Map<Column, String> references = new LinkedHashMap<>();
 
+    /** The columns whose numbers resemble times, but do not follow the clock. */
+    public final Set<Column> amounts = new LinkedHashSet<>();
+
     /** The changes of whole rows after their responses, and those between the commits of an operation. */
     public final List<Counts> lateChanges = new ArrayList<>();
 

@@ -14,6 +14,7 @@ import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.KeyCounters;
+import dev.ariadne.sim.effects.rows.LargeAmounts;
 import dev.ariadne.sim.effects.rows.Observer;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Orders;
@@ -98,8 +99,11 @@ public final class Learner {
 
     private Learned learn() {
         observer.prime();
-        if (learnReferences(watchFirstEffects())) {
-            // Some rows have got an owner, so their changes must be measured again.
+        boolean hasReferences = learnReferences(watchFirstEffects());
+        learned.amounts.addAll(LargeAmounts.find(observer, service, learned.settlingTime()));
+        observer.reader.addAmounts(learned.amounts);
+        if (hasReferences || !learned.amounts.isEmpty()) {
+            // Some rows have got an owner or a further number, so their changes must be measured again.
             changedByRequests.clear();
             learned.skipped.clear();
             observer.prime();

@@ -45,6 +45,7 @@ public final class StoreReader {
     /** The table whose keys each of the {@link UndeclaredReferences} contains. */
     private final Map<Column, String> undeclared = new HashMap<>();
 
+    private final Set<Column> amounts = new HashSet<>();
     private final Formats formats = new Formats();
     private final Map<String, Parsed> parsed = new HashMap<>();
 
@@ -181,7 +182,13 @@ public final class StoreReader {
 
     private StoredRow parse(
             String name, Table table, Map<String, String> stored, Function<String, Optional<String>> target) {
-        StoredRow row = new StoredRow(name, table, stored, column -> isIgnored(name + "." + column), formats);
+        StoredRow row = new StoredRow(
+                name,
+                table,
+                stored,
+                column -> isIgnored(name + "." + column),
+                column -> amounts.contains(new Column(name, column)),
+                formats);
         row.unreadable.forEach(column -> unreadable.put(name + "." + column, table.kind));
         row.cells.forEach((column, value) -> {
             Stream.of(column, value)
@@ -227,6 +234,12 @@ public final class StoreReader {
     public void addReferences(Map<Column, String> targets) {
         undeclared.putAll(targets);
         targets.keySet().forEach(column -> parsed.remove(column.table()));
+    }
+
+    /** Compares the numbers in some columns from now on, although they resemble times. */
+    public void addAmounts(Set<Column> columns) {
+        amounts.addAll(columns);
+        columns.forEach(column -> parsed.remove(column.table()));
     }
 
     /** Returns a phrase for each part of the data so far that the check cannot compare completely. */

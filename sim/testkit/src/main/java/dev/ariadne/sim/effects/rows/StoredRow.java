@@ -89,6 +89,17 @@ public final class StoredRow implements Serializable {
             Map<String, String> stored,
             Predicate<String> isIgnored,
             @Nullable Formats formats) {
+        this(table, source, stored, isIgnored, any -> false, formats);
+    }
+
+    /** @param isAmount selects the columns and members whose numbers only resemble times */
+    StoredRow(
+            String table,
+            Table source,
+            Map<String, String> stored,
+            Predicate<String> isIgnored,
+            Predicate<String> isAmount,
+            @Nullable Formats formats) {
         this.table = table;
         kind = source.kind;
         origin = source.origin;
@@ -96,7 +107,7 @@ public final class StoredRow implements Serializable {
         hasSerialKey = source.hasSerialKey;
         stored.forEach((column, value) -> {
             boolean isKey = source.key().contains(column) || source.references().containsKey(column);
-            add(column, value, new Decoding(isIgnored, isKey, isKey ? null : formats));
+            add(column, value, new Decoding(isIgnored, isAmount, isKey, isKey ? null : formats));
         });
         identity = source.key().isEmpty()
                 ? Maps.filterEntries(
@@ -109,6 +120,7 @@ public final class StoredRow implements Serializable {
 
     private record Decoding(
             Predicate<String> isIgnored,
+            Predicate<String> isAmount,
             boolean isKey,
             @Nullable Formats formats) {}
 
@@ -125,7 +137,7 @@ public final class StoredRow implements Serializable {
             new TreeMap<>(object.asMap()).forEach((name, member) -> addMember(column + "/" + name, member, decoding));
         } else if (json instanceof JsonArray array && !array.isEmpty()) {
             IntStream.range(0, array.size()).forEach(i -> addMember(column + "/" + i, array.get(i), decoding));
-        } else if (!decoding.isKey && EPOCH.matcher(value).matches()) {
+        } else if (!decoding.isKey && EPOCH.matcher(value).matches() && !decoding.isAmount.test(column)) {
             cells.put(column, TIME);
         } else if (json != null || !addDecoded(column, value, decoding)) {
             cells.put(

@@ -21,8 +21,7 @@ import dev.ariadne.sim.workload.load.Load;
 import dev.ariadne.sim.workload.load.OperationIds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.LongFunction;
 
 /**
  * Decides whether a response with the status of a success acknowledges its request. It does so only if its body resembles a success without faults.
@@ -87,10 +86,16 @@ public final class Acknowledgements {
         }
     }
 
-    /** Corrects the outcome of an attempt, which its status alone has decided so far. */
-    public Verdict apply(Operation operation, Attempt attempt) {
+    /**
+     * Corrects the outcome of an attempt, which its status alone has decided so far.
+     *
+     * @param isExpected whether the body has the content that the test expects, which makes even an unusual body an acknowledgement
+     */
+    public Verdict apply(Operation operation, Attempt attempt, boolean isExpected) {
         Verdict verdict = isLearning || !Responses.isSuccess(attempt) ? Verdict.SUCCESS : verdictOf(operation, attempt);
-        if (verdict == Verdict.REPETITION) {
+        if (verdict.isUnusual() && isExpected) {
+            return Verdict.SUCCESS;
+        } else if (verdict == Verdict.REPETITION) {
             attempt.outcome = Outcome.REJECTED;
         } else if (verdict.isUnusual()) {
             attempt.outcome = Outcome.FAILED;
@@ -215,19 +220,18 @@ public final class Acknowledgements {
         return attempt.result.replace(UNUSUAL, "");
     }
 
-    /** Counts the unusual responses for the list "Not checked". */
-    Optional<Gap> gap() {
-        String names = unusualSteps.elementSet().stream()
-                .map(step -> requests.get(step).name())
-                .collect(Collectors.joining(", "));
-        return gapOf(load, unusualSteps.size(), names);
+    /** Counts the unusual responses since the previous call, for the list "Not checked". */
+    void reportGaps() {
+        unusualSteps.forEachEntry(
+                (step, count) -> reportGap(load, count, requests.get(step).name()));
+        unusualSteps.clear();
     }
 
-    /** Returns nothing if the count of unusual responses is 0. */
-    public static Optional<Gap> gapOf(Load load, int count, String requests) {
-        String text = "the outcome of " + Quantities.count(count, "response") + " to " + requests
-                + " in one run, because the status was that of a success but the body was not";
-        return Optional.of(new Gap(Gap.Kind.UNOBSERVED_DATA, "unusual responses of " + load.name(), text))
-                .filter(any -> count > 0);
+    /** The list adds up the counts of all runs. */
+    public static void reportGap(Load load, int count, String request) {
+        String key = "unusual responses of " + load.name() + " to " + request;
+        LongFunction<String> wording = total -> "the outcome of " + Quantities.count(total, "response") + " to "
+                + request + ", because the status was that of a success but the body was not";
+        load.harness().alarms().remarks.add(Gap.counting(Gap.Kind.UNOBSERVED_DATA, key, count, wording));
     }
 }

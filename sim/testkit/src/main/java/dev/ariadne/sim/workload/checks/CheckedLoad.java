@@ -239,7 +239,7 @@ public final class CheckedLoad {
     }
 
     private void reportGaps(EffectsCheck.Result result) {
-        service.acknowledgements.gap().ifPresent(load.harness().alarms().remarks::add);
+        service.acknowledgements.reportGaps();
         List<String> gaps = new ArrayList<>(result.gaps());
         // Ariadne cannot know which server a store of the test reads.
         String reason = effects.stores().isEmpty()

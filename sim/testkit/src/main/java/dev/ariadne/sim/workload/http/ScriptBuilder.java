@@ -249,6 +249,7 @@ public final class ScriptBuilder {
     private void noteExpected(String method, String text, boolean identifiesBody) {
         previous(method).expected.add(text);
         previous(method).identifiesBody |= identifiesBody;
+        previous(method).expectsContent |= identifiesBody;
     }
 
     private void save(

@@ -39,6 +39,9 @@ final class ScriptRequest {
     /** Whether a check requires some content, so that an unrelated page cannot pass. */
     boolean identifiesBody;
 
+    /** Whether the test has named some of that content, and does not only save it. */
+    boolean expectsContent;
+
     /** The texts that the checks expect. */
     final List<String> expected = new ArrayList<>();
 

@@ -3,6 +3,9 @@ package dev.ariadne.sim.workload.http;
 import static com.google.common.base.Preconditions.checkState;
 import static dev.ariadne.sim.workload.http.SharedSession.notChecked;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Direction;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.Evidence.Kind;
@@ -23,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,10 @@ public final class ScriptRunner {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final long POLL_MILLIS = 250;
     private static final long FINAL_POLL_MILLIS_MAX = 8_000;
+
+    /** The first repetitions of an unusual write may meet a lost session or a stale connection. */
+    private static final int REPETITIONS_MAX = 4;
+
     private static final Judge BY_STATUS = response -> Verdict.SUCCESS;
 
     final Script script;
@@ -50,6 +56,9 @@ public final class ScriptRunner {
     private final BackgroundWaits waits;
     private final UnusualWrites unusualWrites = new UnusualWrites();
     private final Map<String, Progress> operations = new LinkedHashMap<>();
+
+    /** For each operation, the writes with unusual responses that no final check has settled yet. */
+    private final ListMultimap<String, Integer> unusual = LinkedListMultimap.create();
 
     /** The responses of the current final check since its last write. All operations can share one response for a listing. */
     private final Map<String, Response> finalResponses = new LinkedHashMap<>();
@@ -144,10 +153,10 @@ public final class ScriptRunner {
 
     /** Sends the final requests and decides the pending reads. Only the test's thread may call this, after the load has ended. */
     public void runFinalRequests(Load load) {
-        List<String> unusual = unusualWrites.find();
-        unusual.stream().flatMap(id -> Stream.ofNullable(operations.get(id))).forEach(Progress::forget);
-        Acknowledgements.gapOf(load, unusual.size(), "writes")
-                .ifPresent(load.harness().alarms().remarks::add);
+        unusual.putAll(unusualWrites.find());
+        unusual.values()
+                .forEach(step -> Acknowledgements.reportGap(
+                        load, 1, script.requests.get(step).toString()));
         new FinalRequests(load, this).run();
     }
 
@@ -296,12 +305,12 @@ public final class ScriptRunner {
     }
 
     /** Returns whether a response says nothing about its request, so that it can be neither right nor wrong. */
-    private static boolean isIndeterminate(ScriptRequest request, Judged judged, Progress progress) {
+    private boolean isIndeterminate(ScriptRequest request, Judged judged, Progress progress) {
         Response response = judged.response;
         return switch (judged.verdict) {
             case SUCCESS, REPETITION -> response.isTemporary() && !request.accepts(response.status());
             case DOUBT -> progress.session.wouldPass(request, response);
-            case ERROR -> true;
+            case ERROR -> !context.isCalm() || progress.session.wouldPass(request, response);
         };
     }
 
@@ -461,10 +470,12 @@ public final class ScriptRunner {
         finalResponses.clear();
         for (Map.Entry<String, Progress> operation : operations.entrySet()) {
             Progress progress = operation.getValue();
+            List<Integer> unusualSteps = unusual.removeAll(operation.getKey());
+            if (!unusualSteps.isEmpty() && hasSentAllWrites(progress) && !passesFinalRequests(progress)) {
+                repeatFrom(unusualSteps.get(0), progress);
+            }
             progress.pendingSince = now();
-            boolean isAcknowledged = script.isDurable
-                    && !progress.isForgotten
-                    && script.requests.stream().skip(progress.next).noneMatch(ScriptRequest::isWrite);
+            boolean isAcknowledged = hasSentAllWrites(progress);
             repeat(limit, () -> {
                 // A remaining read may save a value that a final request needs.
                 while (progress.isPending
@@ -484,6 +495,61 @@ public final class ScriptRunner {
             }
         }
         return errors;
+    }
+
+    private boolean hasSentAllWrites(Progress progress) {
+        return script.isDurable
+                && !progress.isForgotten
+                && script.requests.stream().skip(progress.next).noneMatch(ScriptRequest::isWrite);
+    }
+
+    /** Returns whether the unusual writes of an operation have taken effect, so that a repetition could only duplicate them. */
+    private boolean passesFinalRequests(Progress progress) throws InterruptedException {
+        for (ScriptRequest request : script.finalRequests) {
+            if (!succeeds(request, progress, BY_STATUS)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Continues an operation at an unusual write, as a retry does after a server error. The earlier writes are not repeated, so the final requests still
+     * show their loss. An operation whose first write never succeeds has nothing to check.
+     */
+    private void repeatFrom(int first, Progress progress) throws InterruptedException {
+        finalResponses.clear();
+        for (int step = first; step < script.requests.size(); step++) {
+            int index = step;
+            Judge judge = response ->
+                    SimThread.simulate(() -> unusualWrites.isUnusual(progress.session.id, index, response.body())
+                            ? Verdict.ERROR
+                            : Verdict.SUCCESS);
+            if (!succeeds(script.requests.get(step), progress, judge)
+                    && script.requests.subList(0, step).stream().noneMatch(ScriptRequest::isWrite)) {
+                progress.forget();
+                return;
+            }
+        }
+    }
+
+    /** Repeats a request a few times while its response is indeterminate, and returns whether that response is right. */
+    private boolean succeeds(ScriptRequest request, Progress progress, Judge judge) throws InterruptedException {
+        if (!progress.session.hasSaved(Sets.difference(script.namesUsedBy(request), Placeholders.BUILT_IN))) {
+            return false;
+        }
+        for (int attempt = 0; attempt < REPETITIONS_MAX; attempt++) {
+            TimeUnit.MILLISECONDS.sleep(attempt * POLL_MILLIS);
+            try {
+                Judged judged = send(request, progress, judge);
+                if (!isIndeterminate(request, judged, progress)) {
+                    return request.check(judged.response, progress.session).isEmpty();
+                }
+            } catch (IOException outage) {
+                // The final requests report an outage that lasts.
+            }
+        }
+        return false;
     }
 
     private void sendFinal(ScriptRequest request, Progress progress, FinalCheck check, String sentence)

@@ -123,6 +123,10 @@ record ScriptSender(ScriptRunner runner, Acknowledgements acknowledgements) impl
         attempt.outcome =
                 request.accepts(status) ? Outcome.ACKNOWLEDGED : status / 100 == 4 ? Outcome.REJECTED : Outcome.FAILED;
         attempt.result = response.diversion() == null ? "returned " + status : "was redirected";
-        return SimThread.simulate(() -> acknowledgements.apply(operation, attempt));
+        // Only an expectation says how a success looks. A saved member may be part of an error too.
+        boolean isExpected = request.isWrite()
+                && request.expectsContent
+                && runner.sessionOf(operation.id).wouldPass(request, response);
+        return SimThread.simulate(() -> acknowledgements.apply(operation, attempt, isExpected));
     }
 }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.workload.http;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.effects.rows.ResponseForm;
 import dev.ariadne.sim.effects.rows.ResponseForm.Resemblance;
@@ -20,6 +22,8 @@ final class UnusualWrites {
     /** For each index of a request, the responses in the order of their arrival. */
     private final Map<Integer, List<Write>> writes = new TreeMap<>();
 
+    private final Map<Integer, ResponseForm> successes = new TreeMap<>();
+
     enum Attempt {
         FIRST_WITHOUT_FAULTS,
         FIRST,
@@ -33,13 +37,22 @@ final class UnusualWrites {
                 .add(new Write(id, attempt, OperationIds.replaceIn(body, id, ResponseForm.ID)));
     }
 
-    /** Returns an operation's ID for each of its writes whose last response is unusual. */
-    List<String> find() {
-        return writes.values().stream().flatMap(each -> findIn(each).stream()).toList();
+    /** Returns the indexes of the writes whose last response is unusual, in ascending order for each operation's ID. */
+    ListMultimap<String, Integer> find() {
+        ListMultimap<String, Integer> steps = LinkedListMultimap.create();
+        writes.forEach((step, ofStep) -> findIn(step, ofStep).forEach(id -> steps.put(id, step)));
+        return steps;
+    }
+
+    /** Returns whether a body is unlike the successes that {@link #find} has seen. */
+    boolean isUnusual(String id, int step, String body) {
+        ResponseForm success = successes.get(step);
+        return success != null
+                && success.compare(OperationIds.replaceIn(body, id, ResponseForm.ID)) == Resemblance.NONE;
     }
 
     /** No sample shows the success of a repetition, so its response is unusual only if it resembles the errors of first attempts. */
-    private static List<String> findIn(List<Write> ofStep) {
+    private List<String> findIn(int step, List<Write> ofStep) {
         List<Write> first = ofStep.stream()
                 .filter(write -> write.attempt != Attempt.REPEATED)
                 .toList();
@@ -48,6 +61,7 @@ final class UnusualWrites {
                 .filter(write -> write.attempt == Attempt.FIRST_WITHOUT_FAULTS)
                 .forEach(write -> success.learn(write.body));
         Lists.reverse(first).stream().limit(LATE_SAMPLES).forEach(write -> success.learn(write.body));
+        successes.put(step, success);
         List<Write> errors = first.stream()
                 .filter(write -> success.compare(write.body) == Resemblance.NONE)
                 .toList();

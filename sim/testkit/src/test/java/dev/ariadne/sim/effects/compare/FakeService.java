@@ -164,6 +164,10 @@ final class FakeService implements Service {
         account.put("balance", (int) account.get("balance") + amount);
     }
 
+    Duration elapsed() {
+        return Duration.ofNanos(now);
+    }
+
     void after(int seconds, Runnable action) {
         timers.put(++now + Duration.ofSeconds(seconds).toNanos(), action);
     }
