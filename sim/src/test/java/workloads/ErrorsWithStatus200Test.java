@@ -221,7 +221,7 @@ class ErrorsWithStatus200Test {
 
         @SimTest(seeds = 1)
         void wrong_response_without_faults(Sim sim) {
-            orders.wrongSuccess = 300; // the learning needs fewer writes
+            orders.wrongSuccess = 200; // the learning needs fewer writes
             script.expectJson("/code", "200");
             startDatabase(sim);
             sim.server("app", orders::serve).readyOnPort(8080);
