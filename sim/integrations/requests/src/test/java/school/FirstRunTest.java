@@ -41,7 +41,10 @@ class FirstRunTest {
         run(Examples.Mail.class);
 
         assertThat(summary())
-                .startsWith("Ariadne simulated 2 of 2 tests: 2 passed")
+                .contains(
+                        "Wrong data: a lost response to a commit of POST /letters leaves wrong values in fee.",
+                        "Wrong data: a lost response to a commit of POST /parcels leaves wrong values in course.")
+                .doesNotContain("differ between equal serial runs")
                 .as("each endpoint has had a live worker until its own fault")
                 .contains("POST /letters, POST /parcels: After a failed commit, its background work no longer runs");
     }

@@ -32,14 +32,15 @@ class RivalsTest {
         }
 
         @PostMapping("/bookings")
-        ResponseEntity<Void> book(@RequestBody String guest) {
+        ResponseEntity<String> book(@RequestBody String guest) {
             int free = jdbc.queryForList("select free from play", Integer.class).get(0);
             if (free == 0
                     || jdbc.update("update play set free = ?" + (isFixed ? " where free > 0" : ""), free - 1) == 0) {
-                return ResponseEntity.status(409).build();
+                return ResponseEntity.status(Integer.getInteger("school.status", 409))
+                        .body("sold out");
             }
             jdbc.update("insert into booking (guest) values (?)", guest);
-            return ResponseEntity.ok().build();
+            return ResponseEntity.ok("booked");
         }
     }
 
@@ -52,8 +53,26 @@ class RivalsTest {
         }
     }
 
+    @ContextConfiguration(classes = Theatre.class)
+    static class OneGuest extends Examples.Base {
+        @Test
+        void books() throws Exception {
+            send(post("/bookings").content("Ann"));
+        }
+    }
+
+    @ContextConfiguration(classes = Library.class)
+    static class DoubleClick extends Examples.Base {
+        @Test
+        void toggles() throws Exception {
+            send(post("/fee").header("X-Request-Id", "1").param("_csrf", "first"));
+            send(post("/fee").header("X-Request-Id", "2").param("_csrf", "second"));
+        }
+    }
+
     @AfterEach
-    void clearProperty() {
+    void clearProperties() {
+        System.clearProperty("school.status");
         System.clearProperty("school.locks");
     }
 
@@ -64,7 +83,21 @@ class RivalsTest {
     }
 
     @Test
+    void second_booking_by_a_copy_is_found_although_the_rejection_has_the_status_200() {
+        System.setProperty("school.status", "200");
+
+        assertThat(String.join("\n", run(OneGuest.class)))
+                .contains("a race of two requests POST /bookings leaves extra rows in booking");
+    }
+
+    @Test
+    void toggles_that_differ_only_in_their_tokens_may_count_once() {
+        assertThat(run(DoubleClick.class)).isEmpty();
+    }
+
+    @Test
     void conditional_update_prevents_the_second_booking() {
+        System.setProperty("school.status", "200");
         System.setProperty("school.locks", "true");
 
         assertThat(String.join("\n", run(LastSeat.class))).doesNotContain("a race of");

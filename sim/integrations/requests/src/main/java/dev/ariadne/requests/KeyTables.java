@@ -29,7 +29,7 @@ final class KeyTables {
                 .filter(table -> !UPDATED.contains(table) && !SqlTables.insertsInto(sql, table))
                 .filter(table -> !SqlTables.mentions(sql, "delete") && UPDATED.add(table) && isInGenerator())
                 .ifPresent(TABLES::add);
-        return TABLES.stream().anyMatch(table -> SqlTables.mentions(sql, table));
+        return TABLES.stream().anyMatch(table -> SqlTables.mentions(sql, table)) && isInGenerator();
     }
 
     private static boolean isInGenerator() {

@@ -2,6 +2,7 @@ package dev.ariadne.requests;
 
 import static dev.ariadne.sim.effects.compare.SerialOutcomes.A_ALONE;
 import static dev.ariadne.sim.effects.compare.SerialOutcomes.A_THEN_B;
+import static dev.ariadne.sim.effects.compare.SerialOutcomes.B_ALONE;
 
 import dev.ariadne.requests.Bench.Care;
 import dev.ariadne.requests.Bench.Result;
@@ -25,7 +26,6 @@ import java.util.function.Function;
 
 /** Learns the serial orders of two requests, which may be the same, and checks their experiments against those orders. */
 final class Oracle {
-    private static final String B_ALONE = "B alone";
     private static final String B_THEN_A = "B, then A";
 
     final SerialOutcomes outcomes;
@@ -43,7 +43,7 @@ final class Oracle {
     private final Circumstances.Statements usual;
     private final int usualBackgroundCommits;
 
-    /** Whether each of two different requests is rejected after the other one. */
+    /** Whether each request is rejected after the other one. */
     private final boolean areRivals;
 
     Oracle(Bench bench, Samples samples, Request a, Request b)
@@ -69,7 +69,7 @@ final class Oracle {
         }
         usual = new Circumstances.Statements(
                 sqlOf(executions, each -> each.statements), sqlOf(executions, each -> each.background));
-        areRivals = !a.equals(b) && rejectsSecond(List.of(a, b)) && rejectsSecond(List.of(b, a));
+        areRivals = rejectsSecond(List.of(a, b), successesOfB) && rejectsSecond(List.of(b, a), successesOfA);
         usualBackgroundCommits = samples.alone(a).background().commits();
         ignoreUnrelatedTables();
         for (Map.Entry<String, List<Request>> order : orders.entrySet()) {
@@ -77,10 +77,25 @@ final class Oracle {
         }
     }
 
-    private boolean rejectsSecond(List<Request> order)
+    /** A service may reject a request with the status 200. A repeated PUT has no effect either, but it is a success. */
+    private boolean rejectsSecond(List<Request> order, Successes ofSecond)
             throws SQLException, InterruptedException, NotCheckableException {
+        boolean areAlike = areOfOneUser() && a.text().equals(b.text());
         return samples.of(order).stream()
-                .noneMatch(sample -> sample.executions().get(1).isAcknowledged());
+                .map(sample -> sample.executions().get(1))
+                .allMatch(second -> !second.isAcknowledged()
+                        || (!areIdempotentCopies() && ofSecond.isRejectedInBody(second))
+                        || (!areAlike && second.allStatements().stream().noneMatch(Statement::hasEffect)));
+    }
+
+    private boolean areIdempotentCopies() {
+        return a.equals(b) && a.endpoint().startsWith("PUT ");
+    }
+
+    /** Such requests may be a double click. Only their effects show whether their other differences matter. */
+    private boolean areOfOneUser() {
+        return a.endpoint().equals(b.endpoint())
+                && !a.identity().differencesFrom(b.identity()).contains("login");
     }
 
     private static List<String> sqlOf(List<Execution> executions, Function<Execution, List<Statement>> statements) {
@@ -112,8 +127,8 @@ final class Oracle {
             outcomes.learn(
                     order.getKey(), bench.serial(order.getValue(), Care.CAREFUL).tables());
         }
-        if (a.equals(b)) {
-            Result repeated = samples.of(List.of(a, a, a)).get(0);
+        if (areOfOneUser()) {
+            Result repeated = samples.of(List.of(a, b, a)).get(0);
             if (repeated.executions().stream().allMatch(Execution::isAcknowledged)) {
                 outcomes.learnRepetition(repeated.tables());
             }
@@ -185,12 +200,15 @@ final class Oracle {
     private Event eventOfRace(List<Boolean> acknowledged) {
         if (acknowledged.contains(false)) {
             return Event.RACE_WITH_FAILURE;
+        } else if (!a.equals(b)
+                && (a.endpoint().startsWith("DELETE ") || b.endpoint().startsWith("DELETE "))) {
+            return Event.RACE_WITH_DELETION;
+        } else if (areRivals) {
+            return Event.RACE_OF_RIVALS;
         } else if (!a.equals(b)) {
-            boolean hasDeletion =
-                    a.endpoint().startsWith("DELETE ") || b.endpoint().startsWith("DELETE ");
-            return hasDeletion ? Event.RACE_WITH_DELETION : areRivals ? Event.RACE_OF_RIVALS : Event.RACE;
+            return areOfOneUser() ? Event.RACE_OF_ONE_USER : Event.RACE;
         }
-        return a.endpoint().startsWith("PUT ") ? Event.RACE_OF_IDEMPOTENT_COPIES : Event.RACE_OF_COPIES;
+        return areIdempotentCopies() ? Event.RACE_OF_IDEMPOTENT_COPIES : Event.RACE_OF_COPIES;
     }
 
     private Event eventOfFault(Subject subject, Result result, List<Boolean> acknowledged) {

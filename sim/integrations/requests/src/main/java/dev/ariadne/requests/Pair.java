@@ -95,11 +95,28 @@ final class Pair {
     private void inject(Subject subject, Kind kind, List<Point> points)
             throws SQLException, InterruptedException, NotCheckableException {
         for (Point point : points) {
-            check(
-                    subject,
-                    care -> bench.failAndRetry(a, kind, point, oracle.successesOfA::acknowledgesDespiteFault, care));
+            Experiment experiment =
+                    care -> bench.failAndRetry(a, kind, point, oracle.successesOfA::acknowledgesDespiteFault, care);
+            // A fault in the background may be unrepeatable, so its first experiment must be able to supply the report.
+            Result first = experiment.perform(point.inBackground() ? Care.CAREFUL : Care.QUICK);
+            count(subject, first);
+            if (point.inBackground() && first.hasIntervened() && hasWorkEnded()) {
+                String remark = "The background work has not run again within " + Pace.RECOVERY.toMinutes()
+                        + " minutes. The service has not been restarted.";
+                oracle.check(subject, first).ifPresent(anomaly -> report(withRemark(anomaly, remark)));
+                break;
+            }
+            compare(subject, first, experiment);
         }
         addComparison(subject);
+    }
+
+    /** An exception can end a worker permanently. Further experiments and samples would then lack its rows. */
+    private boolean hasWorkEnded() throws SQLException, InterruptedException, NotCheckableException {
+        Result next = bench.serial(List.of(a), Care.QUICK);
+        return !next.hasBackgroundWork()
+                && next.first().isAcknowledged()
+                && !bench.awaitRecovery(next, Result::hasBackgroundWork).hasBackgroundWork();
     }
 
     private void addComparison(Subject subject) {
@@ -112,7 +129,7 @@ final class Pair {
                         + " are not compared exactly, because they differ between equal serial runs.");
             }
             if (oracle.outcomes.hasIgnoredOrphans()) {
-                coverage.gaps.add("Some experiments are not compared, because H2 has let them violate a foreign key.");
+                coverage.gaps.add("Some races are discarded, because H2 has let them violate a foreign key.");
             }
             oracle.routineTables.forEach(table -> coverage.gaps.add("The rows of " + table
                     + " are not compared, because the service changes them without any request."));
@@ -124,30 +141,46 @@ final class Pair {
     private void check(Subject subject, Experiment experiment)
             throws SQLException, InterruptedException, NotCheckableException {
         Result quick = experiment.perform(Care.QUICK);
-        if (quick.hasIntervened()) {
+        count(subject, quick);
+        compare(subject, quick, experiment);
+    }
+
+    private void count(Subject subject, Result result) {
+        if (result.hasIntervened()) {
             coverage.tried.add(subject);
             hasIntervened = true;
         } else {
             coverage.gaps.add("Some experiments have not reached their statements, because the replays differ.");
         }
-        coverage.indeterminate += oracle.countIndeterminate(subject, quick);
-        if (oracle.check(subject, quick).filter(this::isNew).isPresent()) {
-            confirm(subject, experiment);
+        coverage.indeterminate += oracle.countIndeterminate(subject, result);
+    }
+
+    private void compare(Subject subject, Result first, Experiment experiment)
+            throws SQLException, InterruptedException, NotCheckableException {
+        Anomaly anomaly = oracle.check(subject, first).filter(this::isNew).orElse(null);
+        if (anomaly != null) {
+            confirm(anomaly, experiment);
         }
         coverage.unstableTables.addAll(oracle.outcomes.unstableTables());
     }
 
     /** Slow background work, or a value that has not varied by chance, can cause a difference in a quick experiment. */
-    private void confirm(Subject subject, Experiment experiment)
+    private void confirm(Anomaly first, Experiment experiment)
             throws SQLException, InterruptedException, NotCheckableException {
+        Subject subject = first.subject();
         boolean hasWork = bench.pace.hasWork(a) || bench.pace.hasWork(b);
         Result careful = experiment.perform(Care.CAREFUL);
         if (careful.hasBackgroundWork() && !hasWork) {
             // A scheduled job may have run by chance, as one did in GridSuite. The next experiment lacks its rows.
             careful = experiment.perform(Care.CAREFUL);
         }
-        Anomaly suspected = oracle.check(subject, careful).filter(this::isNew).orElse(null);
+        Anomaly suspected = oracle.check(subject, careful).orElse(null);
         if (suspected == null) {
+            coverage.gaps.add("One experiment has left "
+                    + first.mismatch().difference().identity() + " after " + subject.text()
+                    + ", but its repetition has not.");
+            return;
+        } else if (!isNew(suspected)) {
             return;
         }
         oracle.learnMore();
@@ -178,7 +211,11 @@ final class Pair {
         }
         String remark = "The rows are still wrong after " + Pace.RECOVERY.toMinutes()
                 + " minutes. The service has not been restarted.";
-        return remaining.map(each -> new Anomaly(subject, each.mismatch(), each.participants(), List.of(remark)));
+        return remaining.map(each -> withRemark(each, remark));
+    }
+
+    private static Anomaly withRemark(Anomaly anomaly, String remark) {
+        return new Anomaly(anomaly.subject(), anomaly.mismatch(), anomaly.participants(), List.of(remark));
     }
 
     private void report(Anomaly anomaly) {
@@ -189,7 +226,11 @@ final class Pair {
             if (anomaly.subject().kind() == Subject.Kind.FAULT) {
                 evidenceOfFailedWrites.add(anomaly.mismatch().difference().evidence());
             }
-            findings.accept(anomaly);
+            findings.accept(new Anomaly(
+                    anomaly.subject(),
+                    anomaly.mismatch().withPartitions(bench.start().partitions()),
+                    anomaly.participants(),
+                    anomaly.remarks()));
         }
     }
 

@@ -155,11 +155,7 @@ public final class Recorder {
                 Bench bench = new Bench(run, service, before);
                 conclusion = new Explorer(run, call.id, call.request, bench).explore(neighbours);
             } finally {
-                end.restore(); // later tests may need the rows of this one
-                for (KeyCounters each : counters) {
-                    each.rewind();
-                }
-                service.clearCaches();
+                restore(end, counters);
             }
         } catch (NotCheckableException e) {
             conclusion =
@@ -168,6 +164,20 @@ public final class Recorder {
             conclusion = Conclusion.notChecked(call.id, "The rows or the caches cannot be restored: " + e);
         }
         run.conclude(conclusion);
+    }
+
+    /** Later tests may need the rows of this one. If those rows cannot be restored, the tests get a new process. */
+    private void restore(Snapshot end, List<KeyCounters> counters) throws SQLException {
+        try {
+            end.restore();
+            for (KeyCounters each : counters) {
+                each.rewind();
+            }
+            service.clearCaches();
+        } catch (SQLException | RuntimeException e) {
+            run.markBroken();
+            throw e;
+        }
     }
 
     private String describeMocks() {

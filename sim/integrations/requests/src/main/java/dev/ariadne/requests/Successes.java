@@ -4,6 +4,7 @@ import dev.ariadne.requests.Bench.Result;
 import dev.ariadne.sim.effects.rows.ResponseForm;
 import dev.ariadne.sim.effects.rows.ResponseForm.Resemblance;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
+import dev.ariadne.sim.text.SqlTables;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,18 @@ final class Successes {
         return execution.isAcknowledged()
                 && (forms.stream().anyMatch(form -> form.compare(execution) != Resemblance.NONE)
                         || (execution.commitsOfChanges() > 0 && countWrites(execution) >= usualWrites));
+    }
+
+    /** Returns whether a response differs from the usual success, and its request has at most recorded the attempt. */
+    boolean isRejectedInBody(Execution execution) {
+        return forms.get(0).compare(execution) != Resemblance.FULL
+                && countWrites(execution) < usualWrites
+                && execution.statements.stream()
+                        .filter(Statement::hasEffect)
+                        .map(Statement::sql)
+                        .allMatch(sql -> SqlTables.writtenBy(sql)
+                                .filter(table -> SqlTables.insertsInto(sql, table))
+                                .isPresent());
     }
 
     private static long countWrites(Execution execution) {

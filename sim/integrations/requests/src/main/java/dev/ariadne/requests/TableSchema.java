@@ -25,9 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param ownRows the text after {@code FROM} that excludes the rows of inheriting tables
  * @param columns excludes the columns that the database computes
  * @param key the columns of the primary key, or none
+ * @param partitions the names of the partitions whose rows are read with this table
  */
 record TableSchema(
-        String name, String sql, String ownRows, List<Column> columns, List<Column> key, List<ForeignKey> foreignKeys) {
+        String name,
+        String sql,
+        String ownRows,
+        List<Column> columns,
+        List<Column> key,
+        List<ForeignKey> foreignKeys,
+        List<String> partitions) {
     private static final Pattern SYSTEM_SCHEMA = Pattern.compile("(?i)information_schema|pg_.*");
     private static final String PARTITIONED = "PARTITIONED TABLE";
 
@@ -37,10 +44,11 @@ record TableSchema(
      */
     private static final String HASHED = """
             with recursive hashed as (
-                select partrelid as id, false as is_partition from pg_partitioned_table where partstrat = 'h'
-                union select inhrelid, true from pg_inherits join hashed on inhparent = id)
-            select nspname || '.' || relname, bool_or(is_partition)
-            from hashed join pg_class c on c.oid = id join pg_namespace n on n.oid = relnamespace group by 1""";
+                select partrelid as id, partrelid as root from pg_partitioned_table where partstrat = 'h'
+                union select inhrelid, root from pg_inherits join hashed on inhparent = id)
+            select n.nspname, c.relname, id <> root, rn.nspname || '.' || r.relname
+            from hashed join pg_class c on c.oid = id join pg_namespace n on n.oid = c.relnamespace
+            join pg_class r on r.oid = root join pg_namespace rn on rn.oid = r.relnamespace order by 1, 2""";
 
     record Column(String name, String sql, int jdbcType, String typeName) {}
 
@@ -78,7 +86,7 @@ record TableSchema(
         private final Dialect dialect;
         private final String ownCatalog;
         private final String prefix;
-        private final Set<String> hashedTables = new HashSet<>();
+        private final Map<String, List<String>> hashedTables = new LinkedHashMap<>();
         private final Set<String> hashPartitions = new HashSet<>();
 
         Reader(Connection connection, Dialect dialect, String prefix) throws SQLException {
@@ -90,7 +98,13 @@ record TableSchema(
                 try (Statement statement = connection.createStatement();
                         ResultSet found = statement.executeQuery(HASHED)) {
                     while (found.next()) {
-                        (found.getBoolean(2) ? hashPartitions : hashedTables).add(found.getString(1));
+                        List<String> partitions =
+                                hashedTables.computeIfAbsent(found.getString(4), any -> new ArrayList<>());
+                        if (found.getBoolean(3)) {
+                            Location at = new Location(ownCatalog, found.getString(1), found.getString(2));
+                            hashPartitions.add(at.qualified());
+                            partitions.add(reportedName(at));
+                        }
                     }
                 }
             }
@@ -105,7 +119,7 @@ record TableSchema(
                     boolean isPartitioned = found.getString("TABLE_TYPE").equals(PARTITIONED);
                     if ((at.schema == null || !SYSTEM_SCHEMA.matcher(at.schema).matches())
                             && !hashPartitions.contains(at.qualified())
-                            && (!isPartitioned || hashedTables.contains(at.qualified()))) {
+                            && (!isPartitioned || hashedTables.containsKey(at.qualified()))) {
                         tables.add(read(at));
                     }
                 }
@@ -143,12 +157,13 @@ record TableSchema(
             return new TableSchema(
                     reportedName(at),
                     sql,
-                    dialect == Dialect.POSTGRES && !hashedTables.contains(at.qualified()) ? "ONLY " + sql : sql,
+                    dialect == Dialect.POSTGRES && !hashedTables.containsKey(at.qualified()) ? "ONLY " + sql : sql,
                     List.copyOf(columns.values()),
                     key.contains(null)
                             ? List.of()
                             : key.stream().map(Objects::requireNonNull).toList(),
-                    foreignKeysOf(at));
+                    foreignKeysOf(at),
+                    hashedTables.getOrDefault(at.qualified(), List.of()));
         }
 
         /** MySQL's driver also calls a column generated if it only has a default such as the current time. */

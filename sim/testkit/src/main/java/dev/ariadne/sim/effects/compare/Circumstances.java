@@ -17,7 +17,9 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
         RACE,
         /** Like {@link #RACE}, and one of the requests is a deletion. */
         RACE_WITH_DELETION,
-        /** Like {@link #RACE}, although each serial order rejects its second request, as with two users who take the last seat. */
+        /** Like {@link #RACE}, for one endpoint and one login. The requests may differ only in a token, as those of a double click do. */
+        RACE_OF_ONE_USER,
+        /** Two requests or copies have both succeeded, although each serial order rejects its second request, as with the last seat. */
         RACE_OF_RIVALS,
         /** A request has raced with its copy, and both have succeeded. */
         RACE_OF_COPIES,
@@ -39,7 +41,11 @@ public record Circumstances(Event event, Statements usual, List<String> ordersIf
         }
 
         boolean hasFailure() {
-            return this != RACE && this != RACE_WITH_DELETION && this != RACE_OF_RIVALS && !isOfCopies();
+            return this != RACE
+                    && this != RACE_WITH_DELETION
+                    && this != RACE_OF_ONE_USER
+                    && this != RACE_OF_RIVALS
+                    && !isOfCopies();
         }
 
         boolean hasFault() {

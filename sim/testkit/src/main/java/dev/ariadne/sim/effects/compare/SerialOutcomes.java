@@ -41,13 +41,13 @@ public final class SerialOutcomes {
     /** The name of the order with only the first request. */
     public static final String A_ALONE = "A alone";
 
+    /** The name of the order with only the second request, unless that request is a copy. */
+    public static final String B_ALONE = "B alone";
+
     /** The name of the order in which the second request, which may be a copy, follows the first one. */
     public static final String A_THEN_B = "A, then B";
 
     private static final int DIFFERENCES_SHOWN = 12;
-
-    /** Each column that version 0.7.0 may have omitted doubles the number of possible former IDs. */
-    private static final int FORMER_COLUMNS_MAX = 5;
 
     private final List<Table> start;
     private final boolean isOnH2;
@@ -80,13 +80,24 @@ public final class SerialOutcomes {
      *
      * @param columns the columns that have wrong values, each with its current mask
      * @param excuse says why a correct service can leave these rows, so that they count as not compared; null for wrong data
-     * @param formerEvidence the evidence without the counters and times that version 0.7.0 may have omitted because of their names
+     * @param formerEvidence the evidence that version 0.7.0 may have had for the same rows
      */
     public record Mismatch(
             Difference difference,
             List<ColumnMask> columns,
             @Nullable String excuse,
-            List<Evidence> formerEvidence) {}
+            List<Evidence> formerEvidence) {
+        /** Adds the former evidence that names the partitions of tables. Version 0.7.0 treated each partition as a table. */
+        public Mismatch withPartitions(Map<String, List<String>> partitions) {
+            List<Evidence> known = new ArrayList<>(List.of(difference.evidence()));
+            known.addAll(formerEvidence);
+            List<Evidence> all = new ArrayList<>(formerEvidence);
+            SimThread.simulate(() -> {
+                known.forEach(evidence -> all.addAll(FormerEvidence.inPartitions(evidence, partitions)));
+            });
+            return new Mismatch(difference, columns, excuse, all);
+        }
+    }
 
     private record Candidate(String order, Counts expected, RowDiff diff) {}
 
@@ -263,7 +274,7 @@ public final class SerialOutcomes {
                     order,
                     List.of("the response of the request without an effect may report an error despite its status"));
         }
-        if (circumstances.event().isOfCopies()) {
+        if (circumstances.event().isOfCopies() || circumstances.event() == Event.RACE_OF_ONE_USER) {
             whyCopiesMayCountOnce(circumstances.event(), roles, compared)
                     .ifPresent(reason -> reasonsByOrder.putIfAbsent(A_ALONE, List.of(reason)));
         }
@@ -290,7 +301,8 @@ public final class SerialOutcomes {
         Counts once = data.apply(firstSampleOf(A_ALONE));
         Counts twice = data.apply(firstSampleOf(A_THEN_B));
         Counts threeTimes = data.apply(repetitions.get(0));
-        if (threeTimes.equals(once) && !twice.equals(once)) { // as with two likes in Iced Latte
+        boolean haveSameEffect = samplesOf(B_ALONE).map(data).allMatch(once::equals);
+        if (haveSameEffect && threeTimes.equals(once) && !twice.equals(once)) { // as with two likes in Iced Latte
             return Optional.of("a repetition undoes the request, and a double click may count once");
         }
         // A stock of two also stops changing after two requests, so the second request must not change a number.
@@ -298,25 +310,22 @@ public final class SerialOutcomes {
                 .allMatch(change -> !change.column().isEmpty()
                         && !change.before().equals("null")
                         && !StoredRow.IS_NUMBER.test(change.after()));
-        return threeTimes.equals(twice) && onlyReplacesTexts
+        return event.isOfCopies() && threeTimes.equals(twice) && onlyReplacesTexts
                 ? Optional.of("the request only sets values, and a double click may count once")
                 : Optional.empty();
     }
 
+    /** Version 0.7.0 omitted some columns because of their names, so any of the differing columns may be absent from its evidence. */
     private List<Evidence> formerEvidenceOf(Candidate closest, Counts actual, TableRoles roles) {
-        Set<Column> times = new LinkedHashSet<>();
+        Set<Set<Column>> groups = new LinkedHashSet<>();
+        if (!roles.allocators.isEmpty()) {
+            groups.add(Sets.union(roles.allocators, roles.allocated));
+        }
         closest.diff.changes().stream()
-                .filter(change ->
-                        change.before().equals(StoredRow.TIME) || change.after().equals(StoredRow.TIME))
-                .forEach(change -> times.add(new Column(change.table(), change.column())));
-        Set<Set<Column>> groups = new LinkedHashSet<>(List.of(Sets.union(roles.allocators, roles.allocated)));
-        Sets.union(roles.versions, times).stream()
-                .limit(FORMER_COLUMNS_MAX)
-                .forEach(column -> groups.add(Set.of(column)));
-        List<Set<Column>> omitted = Sets.powerSet(groups).stream()
+                .filter(change -> !change.column().isEmpty())
+                .forEach(change -> groups.add(Set.of(new Column(change.table(), change.column()))));
+        return FormerEvidence.subsetsOf(groups)
                 .map(chosen -> chosen.stream().flatMap(Set::stream).collect(Collectors.toSet()))
-                .toList();
-        return omitted.stream()
                 .map(columns -> diff(
                                 closest.expected.map(row -> TableRoles.without(columns, row)),
                                 actual.map(row -> TableRoles.without(columns, row)),

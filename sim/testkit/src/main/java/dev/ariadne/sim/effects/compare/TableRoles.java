@@ -47,6 +47,7 @@ final class TableRoles {
 
     private final Map<String, Table> start;
     private final List<Counts> samples;
+    private final Counts repetition;
     private final UnaryOperator<Row> mask;
     private final List<String> statements;
 
@@ -64,6 +65,7 @@ final class TableRoles {
             List<String> statements) {
         this.start = Maps.uniqueIndex(start, Table::name);
         this.samples = samples;
+        this.repetition = repetition;
         this.mask = mask;
         this.statements = statements;
         samples.forEach(sample -> changed.addAll(sample.tables()));
@@ -72,11 +74,34 @@ final class TableRoles {
             findVersion(column);
             findAllocator(column);
         }
-        findLogs(repetition);
+        findLogs();
     }
 
     Table tableOf(String name) {
         return Objects.requireNonNull(start.get(name));
+    }
+
+    /**
+     * Returns whether a request changes an amount, and its repetition changes nothing but logs of attempts. A request that only sets a number is like
+     * that too, so a row does not count if a history receives its copy.
+     */
+    boolean usesUpAmount() {
+        return attemptLogs.containsAll(repetition.tables())
+                && samples.stream()
+                        .map(sample -> sample.map(mask))
+                        .anyMatch(sample -> changed.stream()
+                                .flatMap(table -> updatesIn(sample, table).stream())
+                                .filter(this::changesAmount)
+                                .anyMatch(update -> sample.rows().noneMatch(row -> isCopyOf(row, update.after))));
+    }
+
+    private boolean changesAmount(Update update) {
+        String table = update.after.table();
+        return update.before.differences(update.after).stream()
+                .anyMatch(name -> !versions.contains(new Column(table, name))
+                        && !isReference(tableOf(table), name)
+                        && StoredRow.IS_NUMBER.test(update.before.wholeValueOf(name))
+                        && StoredRow.IS_NUMBER.test(update.after.wholeValueOf(name)));
     }
 
     private static Stream<Column> columnsOf(Counts rows) {
@@ -181,7 +206,7 @@ final class TableRoles {
      * A log accompanies other changes, only grows, and is the parent of no other data. A ledger is like that too, so a log must also record a
      * repetition that changes nothing else, or else be unread and have no amounts of its own.
      */
-    private void findLogs(Counts repetition) {
+    private void findLogs() {
         Set<String> growing = changed.stream()
                 .filter(table -> samples.stream()
                         .allMatch(sample ->

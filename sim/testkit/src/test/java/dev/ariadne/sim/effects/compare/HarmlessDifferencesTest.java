@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.agent.install.Agent;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.effects.compare.Circumstances.Event;
 import dev.ariadne.sim.effects.compare.Circumstances.Statements;
@@ -101,10 +102,34 @@ class HarmlessDifferencesTest {
         Service withoutVersion = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|");
 
         assertThat(edits.after(Event.RACE_OF_COPIES, "1,5,1|").formerEvidence())
-                .containsExactly(withoutVersion
+                .contains(withoutVersion
                         .after(Event.RACE_OF_COPIES, "1,5|")
                         .difference()
                         .evidence());
+    }
+
+    @Test
+    void former_evidence_omits_any_differing_column() {
+        Service payments = new Service(UPDATE_AND_INSERT, "1,0,none|", "1,5,late|", "1,10,never|");
+        Service withoutText = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|");
+
+        assertThat(payments.after(Event.RACE_OF_COPIES, "1,5,late|").formerEvidence())
+                .contains(withoutText
+                        .after(Event.RACE_OF_COPIES, "1,5|")
+                        .difference()
+                        .evidence());
+    }
+
+    @Test
+    void former_evidence_names_the_partitions_of_a_table() {
+        Mismatch lost = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|").after(Event.RACE_OF_COPIES, "1,5|");
+        String text = lost.difference().evidence().text();
+        String first = text.replace("=x", "=x_0");
+        String second = text.replace("=x", "=x_1");
+
+        assertThat(lost.withPartitions(Map.of("x", List.of("x_0", "x_1"))).formerEvidence())
+                .extracting(Evidence::text)
+                .containsExactly(first, second, first + second);
     }
 
     @Test
@@ -135,6 +160,7 @@ class HarmlessDifferencesTest {
 
         assertThat(seats.excuses(Event.RACE, "1,0|k,ada l,eve")).isTrue();
         assertThat(seats.excuses(Event.RACE_OF_RIVALS, "1,0|k,ada l,eve")).isFalse();
+        assertThat(seats.excuses(Event.RACE_OF_COPIES, "1,0|k,ada l,ada")).isFalse();
     }
 
     @Test
