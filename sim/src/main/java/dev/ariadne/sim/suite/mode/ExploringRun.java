@@ -107,7 +107,7 @@ record ExploringRun(SimulatedTests simulation, RequestRun requests, RunResult re
                 report.lines(),
                 report.html(),
                 reproduction,
-                anomaly.severity().ordinal());
+                List.of(Anomaly.Severity.values()).indexOf(anomaly.severity()));
     }
 
     List<Sighting> sightings() {

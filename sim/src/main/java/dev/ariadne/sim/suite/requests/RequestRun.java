@@ -57,7 +57,7 @@ public final class RequestRun {
     public record Confirmed(CallId call, Selection selection, Anomaly anomaly, String hash) {
         /** Returns the scope of the exploration that has shown the anomaly. */
         public Scope scope() {
-            return Iterables.getLast(selection.scopesOf(call));
+            return Objects.requireNonNull(Iterables.getLast(selection.scopesOf(call)));
         }
     }
 

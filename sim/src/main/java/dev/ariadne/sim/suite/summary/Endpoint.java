@@ -1,6 +1,5 @@
 package dev.ariadne.sim.suite.summary;
 
-import com.google.common.collect.Comparators;
 import dev.ariadne.sim.text.Quantities;
 import java.io.Serializable;
 import java.util.Comparator;
@@ -51,7 +50,7 @@ public record Endpoint(
 
     /** Merges the results of two JVMs, which have run different tests. */
     static Endpoint merge(Endpoint one, Endpoint other) {
-        Endpoint further = Comparators.max(one, other, PROGRESS);
+        Endpoint further = PROGRESS.compare(one, other) >= 0 ? one : other;
         Endpoint behind = further.equals(one) ? other : one;
         Stream<String> reasons = behind.notChecked.stream()
                 .filter(reason -> !reason.equals(NOT_CALLED))

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FairChooserTest {
-    private static final Duration LIMIT = Duration.ofSeconds(300);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private Duration cpu = Duration.ZERO;
     private final RequestBudget budget = new RequestBudget(LIMIT, LIMIT, () -> cpu, () -> false);
