@@ -34,6 +34,7 @@ import searching.Launches;
 
 /** Runs a service under faults that responds to every request with the status 200. */
 @Tag("live")
+@SuppressWarnings("AddressSelection") // a machine has one address
 class ErrorsWithStatus200Test {
     private static final Launches SAMPLES = new Launches(Samples.class);
 

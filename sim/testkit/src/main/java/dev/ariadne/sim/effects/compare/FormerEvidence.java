@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects.compare;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,7 +24,21 @@ final class FormerEvidence {
 
     private static final int COMBINATIONS_MAX = 4_096;
 
+    private static final Splitter WORDS =
+            Splitter.onPattern("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])").omitEmptyStrings();
+
+    /** Matches the words of a column that version 0.7.0 left out of its IDs. The pattern decides nothing about a comparison, and must never change. */
+    private static final Pattern OMITTED = Pattern.compile(
+            "(?i)(.* )?(attempt|retry|retries|tries|error|exception|failure|stacktrace|duration|elapsed|latency|heartbeat)s?( .*)?"
+                    + "|(.* )?(version|revision|rev)s?|(last ?)?(updated?|modified) ?(at|on|time|date)");
+
     private FormerEvidence() {}
+
+    /** If any column could be absent from a former ID, an entry would also accept a new bug in another column. */
+    static boolean mayOmit(String column) {
+        String member = column.substring(column.lastIndexOf('/') + 1);
+        return OMITTED.matcher(String.join(" ", WORDS.split(member))).matches();
+    }
 
     /** Returns a bounded number of the subsets that are not empty, the smallest first. */
     static <T> Stream<Set<T>> subsetsOf(Set<T> all) {

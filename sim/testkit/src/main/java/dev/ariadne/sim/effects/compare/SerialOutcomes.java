@@ -315,14 +315,14 @@ public final class SerialOutcomes {
                 : Optional.empty();
     }
 
-    /** Version 0.7.0 omitted some columns because of their names, so any of the differing columns may be absent from its evidence. */
+    /** Version 0.7.0 omitted some columns because of their names, so those columns may be absent from its evidence. */
     private List<Evidence> formerEvidenceOf(Candidate closest, Counts actual, TableRoles roles) {
         Set<Set<Column>> groups = new LinkedHashSet<>();
         if (!roles.allocators.isEmpty()) {
             groups.add(Sets.union(roles.allocators, roles.allocated));
         }
         closest.diff.changes().stream()
-                .filter(change -> !change.column().isEmpty())
+                .filter(change -> FormerEvidence.mayOmit(change.column()))
                 .forEach(change -> groups.add(Set.of(new Column(change.table(), change.column()))));
         return FormerEvidence.subsetsOf(groups)
                 .map(chosen -> chosen.stream().flatMap(Set::stream).collect(Collectors.toSet()))

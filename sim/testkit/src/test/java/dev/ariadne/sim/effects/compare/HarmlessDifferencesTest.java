@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A state has the rows of the tables x and y, separated by a bar. Each row is a list of values, of which the first is its key. */
 class HarmlessDifferencesTest {
-    private static final List<String> COLUMNS = List.of("id", "a", "b");
+    private static final List<String> COLUMNS = List.of("id", "a", "b", "last_error");
     private static final Statements UPDATE_AND_INSERT =
             new Statements(List.of("update x set a = ?", "insert into y values (?)"), List.of());
     private static final Statements OUTBOX = new Statements(
@@ -97,27 +97,23 @@ class HarmlessDifferencesTest {
     }
 
     @Test
-    void former_evidence_omits_the_version() {
-        Service edits = new Service(UPDATE_AND_INSERT, "1,0,0|", "1,5,1|", "1,10,2|");
-        Service withoutVersion = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|");
+    void former_evidence_omits_a_column_that_the_earlier_version_ignored() {
+        Service payments = new Service(UPDATE_AND_INSERT, "1,0,k,none|", "1,5,k,late|", "1,10,k,never|");
+        Service withoutText = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|");
 
-        assertThat(edits.after(Event.RACE_OF_COPIES, "1,5,1|").formerEvidence())
-                .contains(withoutVersion
+        assertThat(payments.after(Event.RACE_OF_COPIES, "1,5,k,late|").formerEvidence())
+                .containsExactly(withoutText
                         .after(Event.RACE_OF_COPIES, "1,5|")
                         .difference()
                         .evidence());
     }
 
     @Test
-    void former_evidence_omits_any_differing_column() {
-        Service payments = new Service(UPDATE_AND_INSERT, "1,0,none|", "1,5,late|", "1,10,never|");
-        Service withoutText = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|");
+    void former_evidence_keeps_any_other_column() {
+        Service payments = new Service(UPDATE_AND_INSERT, "1,0,0|", "1,5,7|", "1,10,14|");
 
-        assertThat(payments.after(Event.RACE_OF_COPIES, "1,5,late|").formerEvidence())
-                .contains(withoutText
-                        .after(Event.RACE_OF_COPIES, "1,5|")
-                        .difference()
-                        .evidence());
+        assertThat(payments.after(Event.RACE_OF_COPIES, "1,5,7|").formerEvidence())
+                .isEmpty();
     }
 
     @Test
