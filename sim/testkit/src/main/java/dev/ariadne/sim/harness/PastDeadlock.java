@@ -8,9 +8,8 @@ import dev.ariadne.sim.machine.Failures;
 import dev.ariadne.sim.machine.Machines;
 import dev.ariadne.sim.world.Frames;
 import java.net.SocketTimeoutException;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Links a run that has ended at a deadlock with a repetition that ignores the cycles that version 0.7.0 did not see, and therefore shows the symptoms of that deadlock. */
 @Internal
 public final class PastDeadlock {
-    private static final Set<String> OF_WAITS = Set.of(
+    private static final List<String> OF_WAITS = List.of(
             Waits.SERVER_NOT_READY,
             Waits.UNFINISHED_CLIENT,
             TestMachine.ENDS,
@@ -56,7 +55,7 @@ public final class PastDeadlock {
 
     private static boolean isOfWait(Throwable thrown) {
         return thrown instanceof DeadlockError
-                || thrown instanceof TimeoutException
+                || Frames.isA(thrown, "java.util.concurrent.TimeoutException")
                 || thrown instanceof SocketTimeoutException
                 || Frames.isA(thrown, "java.net.http.HttpTimeoutException")
                 || Frames.isA(thrown, "org.awaitility.core.ConditionTimeoutException")
