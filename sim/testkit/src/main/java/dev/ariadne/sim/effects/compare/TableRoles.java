@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Recognizes versions, allocators of keys and logs from the changes and the statements of serial orders. Their names play no part. */
+/** Recognizes version columns, key allocators and logs by their changes and statements in serial orders, and never by their names. */
 final class TableRoles {
     /** The columns that count the changes of their rows. */
     final Set<Column> versions = new LinkedHashSet<>();

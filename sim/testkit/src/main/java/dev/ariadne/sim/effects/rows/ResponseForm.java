@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes what the bodies of some responses have in common, so that an error is recognized even if it has the status of a success.
+ * Describes the common structure of some response bodies, so that an error is recognized even if its status reports a success.
  *
  * <p>A member is <em>required</em> if every sample has it, and is not part of a list whose elements vary. A required member is a <em>constant</em> if
  * all samples agree on its value. Otherwise, only their common words and their type are required. No name or word has a meaning of its own.
