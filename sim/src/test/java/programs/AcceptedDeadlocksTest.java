@@ -64,26 +64,44 @@ class AcceptedDeadlocksTest {
         assertThat(SAMPLES.summary(test)).contains("accepted ").doesNotContain("stale ");
     }
 
+    /** Replaces the file's entries, and keeps the header of version 0.7.0. */
+    private void keepOnly(String entry) throws IOException {
+        Files.writeString(file, Files.readString(file).replaceAll("(?m)^finding .*\\R", "") + entry);
+    }
+
     @Test
-    void accepting_again_keeps_the_entry_of_a_symptom() throws IOException {
-        List<String> old = entriesOf("upgrade");
-
+    void accepting_again_adds_the_deadlock_and_renews_only_that_test() throws IOException {
+        String old = entriesOf("upgrade").get(0);
         assertThat(job("upgrade", "accept=true")).isEmpty();
+        assertThat(entriesOf("upgrade")).hasSize(2).contains(old);
+        assertThat(job("upgrade")).isEmpty();
+        assertThat(job("timeout")).isEmpty();
 
-        assertThat(entriesOf("upgrade")).isEqualTo(old);
+        String deadlock = entriesOf("upgrade").stream()
+                .filter(line -> !line.equals(old))
+                .findAny()
+                .orElseThrow();
+        Files.writeString(file, Files.readString(file).replace(deadlock, ""));
+        assertThat(job("upgrade")).singleElement().asString().contains("Deadlock at ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"upgrade", "timeout", "await"})
+    void new_entry_for_a_wait_does_not_hide_a_deadlock(String test) throws IOException {
+        Files.write(file, entriesOf(test));
+        assertThat(job(test)).singleElement().asString().contains("Deadlock at ");
     }
 
     @Test
     void accepted_wait_does_not_hide_a_cycle_of_monitors_and_locks() throws IOException {
-        Files.writeString(file, entriesOf("upgrade").get(0).replace("Hangs.upgrade", "Hangs.locks"));
+        keepOnly(entriesOf("upgrade").get(0).replace("Hangs.upgrade", "Hangs.locks"));
 
         assertThat(job("locks")).singleElement().asString().contains("Deadlock at ");
     }
 
     @Test
     void accepted_cycle_does_not_hide_an_assertion() throws IOException {
-        Files.writeString(
-                file, entriesOf("interruptible").get(0).replace("Hangs.interruptible", "Hangs.assertionDuringCycle"));
+        keepOnly(entriesOf("interruptible").get(0).replace("Hangs.interruptible", "Hangs.assertionDuringCycle"));
 
         assertThat(job("assertionDuringCycle")).singleElement().asString().contains("expected: <1>");
     }
@@ -95,7 +113,7 @@ class AcceptedDeadlocksTest {
 
     @Test
     void entry_of_another_symptom_does_not_hide_a_deadlock() throws IOException {
-        Files.writeString(file, entriesOf("timeout").get(0).replace("Hangs.timeout", "Hangs.upgrade"));
+        keepOnly(entriesOf("timeout").get(0).replace("Hangs.timeout", "Hangs.upgrade"));
 
         assertThat(job("upgrade")).singleElement().asString().contains("Deadlock at ");
     }

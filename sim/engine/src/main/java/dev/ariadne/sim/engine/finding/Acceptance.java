@@ -37,6 +37,9 @@ public final class Acceptance {
 
     private final List<AcceptedFinding> entries = new ArrayList<>();
 
+    /** The entries of version 0.7.0. A later version would have reported the deadlock itself, so its entry for a wait never stands for one. */
+    private final Set<AcceptedFinding> oldEntries;
+
     /** The entries that have named another {@linkplain Occurrence#otherForms form} of an occurrence. */
     private final Set<AcceptedFinding> ofOtherForms = ConcurrentHashMap.newKeySet();
 
@@ -57,16 +60,20 @@ public final class Acceptance {
         top = options.get(SimOption.TOP).map(Path::of).orElse(runner.folder.base());
         test = asWord(runner.folder.test());
         scope = runner.folder.scope().isEmpty() ? "." : asWord(runner.folder.scope());
-        entries.addAll(new AcceptedFile(top).findings());
+        AcceptedFile file = new AcceptedFile(top);
+        entries.addAll(file.findings());
         entries.removeIf(entry -> !entry.isOfTest(test, scope));
         if (replayed != null) {
             entries.removeIf(entry -> entry.names(replayed));
         }
         entries.sort(Comparator.comparing((AcceptedFinding entry) -> entry.id().isWildcard())
                 .thenComparing(AcceptedFinding::isImprecise));
+        oldEntries = entries.stream()
+                .filter(entry -> file.isOld(entry) || entry.isImprecise())
+                .collect(ImmutableSet.toImmutableSet());
         runner.stopAt(isEmpty() ? null : this::stopsRun);
         runner.findSymptomsIf(run ->
-                !entries.isEmpty() && !Occurrence.failuresOf(run).stream().allMatch(this::hasEntryFor));
+                !oldEntries.isEmpty() && !Occurrence.failuresOf(run).stream().allMatch(this::hasEntryFor));
     }
 
     /** A run ends at its first finding that is not accepted. */
@@ -97,21 +104,22 @@ public final class Acceptance {
 
     /** Returns the entries that name an occurrence, the most precise first. */
     Stream<AcceptedFinding> entriesFor(Occurrence occurrence) {
-        List<AcceptedFinding> all =
-                acceptableForms(occurrence).flatMap(this::entriesOfForm).toList();
+        List<AcceptedFinding> all = acceptableForms(occurrence)
+                .flatMap(form -> entriesOf(occurrence, form))
+                .toList();
         all.stream()
                 .filter(entry -> entriesOfForm(occurrence).noneMatch(entry::equals))
                 .forEach(ofOtherForms::add);
         return all.stream();
     }
 
-    private boolean isAcceptedOnlyInOtherForm(Occurrence occurrence) {
-        return entriesOfForm(occurrence).findAny().isEmpty() && isAcceptedByEntry(occurrence);
+    private Stream<AcceptedFinding> entriesOf(Occurrence occurrence, Occurrence form) {
+        return entriesOfForm(form).filter(entry -> form.equals(occurrence) || oldEntries.contains(entry));
     }
 
     private boolean isAcceptedByEntry(Occurrence occurrence) {
         return acceptableForms(occurrence)
-                .anyMatch(form -> decide(entriesOfForm(form), form.followsFault(), /* acceptsAll= */ false));
+                .anyMatch(form -> decide(entriesOf(occurrence, form), form.followsFault(), /* acceptsAll= */ false));
     }
 
     /** The plan and an entry may name one finding with the IDs of different versions. */
@@ -216,25 +224,22 @@ public final class Acceptance {
      * @param named the entries that have named each finding
      * @return the lines for the summary
      */
-    List<String> save(List<Finding> all, SetMultimap<FindingId, AcceptedFinding> named) {
-        // The entry of another form may have further causes, so it stays as it is.
-        List<Finding> accepted = all.stream()
-                .filter(each -> !isAcceptedOnlyInOtherForm(each.first))
-                .toList();
+    List<String> save(List<Finding> accepted, SetMultimap<FindingId, AcceptedFinding> named) {
         if (!acceptsAll || accepted.isEmpty()) {
             return List.of();
         }
         Set<AcceptedFinding> imprecise = accepted.stream()
                 .flatMap(each -> named.get(each.id).stream())
                 .filter(entry -> entry.isImprecise() || accepted.stream().noneMatch(each -> entry.names(each.id)))
-                .filter(entry -> !ofOtherForms.contains(entry))
                 .collect(ImmutableSet.toImmutableSet());
         AcceptedFile.update(top, file -> {
             for (Finding each : accepted) {
                 file.addFinding(
                         newEntryFor(each), Sets.intersection(named.get(each.id), imprecise), each.first.summary());
             }
-            file.removeFindings(imprecise);
+            // The entry of another form may have further causes, so it stays.
+            file.removeFindings(Sets.difference(imprecise, ofOtherForms));
+            file.renew(named.values());
         });
         List<String> lines = new ArrayList<>();
         long added =

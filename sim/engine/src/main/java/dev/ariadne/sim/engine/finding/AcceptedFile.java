@@ -3,6 +3,7 @@ package dev.ariadne.sim.engine.finding;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
@@ -15,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,10 @@ public final class AcceptedFile {
             "# flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.",
             "# finding: a known bug that a @SimTest finds. Any other finding still fails that test.");
 
+    /** Follows the entries of version 0.7.0 in a file that a later version has updated. */
+    private static final String END_OF_OLD_ENTRIES =
+            "# Version 0.7.0 wrote the entries above. One that accepts a wait also accepts a deadlock before that wait.";
+
     private static final String COMMENT = "(?:\\s+#\\s*(?<comment>.*))?";
     private static final Pattern LINE = Pattern.compile("finding\\s+(" + AcceptedFinding.FORMAT + ")" + COMMENT);
 
@@ -57,6 +64,9 @@ public final class AcceptedFile {
 
     /** The entries with their comments. */
     private final Map<AcceptedFinding, String> entries = new TreeMap<>(Comparator.comparing(AcceptedFinding::toString));
+
+    /** The entries that version 0.7.0 has written, and that {@code -Dsim.accept} has not renewed. */
+    private final Set<AcceptedFinding> oldEntries = new HashSet<>();
 
     /** The lines that consist of a comment, apart from the header. */
     private final List<String> comments = new ArrayList<>();
@@ -78,6 +88,8 @@ public final class AcceptedFile {
                 entries.put(AcceptedFinding.parse(line.group(1).replaceAll("\\s+", " ")), commentOf(line));
             } else if (old.matches()) {
                 migrate(old);
+            } else if (text.equals(END_OF_OLD_ENTRIES)) {
+                oldEntries.addAll(entries.keySet());
             } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals) && !OLD_HEADER.contains(text)) {
                 comments.add(text);
             } else if (!text.isEmpty() && !text.startsWith("#")) {
@@ -87,6 +99,11 @@ public final class AcceptedFile {
                         + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
             }
         }
+        if (oldEntries.isEmpty() && lines.stream().anyMatch(OLD_HEADER::contains)) {
+            oldEntries.addAll(entries.keySet());
+        }
+        // Only an exact entry of a @SimTest can stand for a deadlock.
+        oldEntries.removeIf(entry -> entry.scope() == null);
     }
 
     private static String commentOf(Matcher line) {
@@ -143,9 +160,27 @@ public final class AcceptedFile {
     private String text() {
         StringBuilder text = new StringBuilder(HEADER);
         comments.forEach(comment -> text.append(comment).append('\n'));
+        if (entries.keySet().stream().anyMatch(this::isOld)) {
+            append(Maps.filterKeys(entries, this::isOld), text);
+            text.append(END_OF_OLD_ENTRIES).append('\n');
+        }
+        append(Maps.filterKeys(entries, entry -> !isOld(entry)), text);
+        return text.toString();
+    }
+
+    private static void append(Map<AcceptedFinding, String> entries, StringBuilder text) {
         entries.forEach((entry, comment) ->
                 text.append(FINDING + " " + entry + (comment.isEmpty() ? "" : "  # " + comment) + "\n"));
-        return text.toString();
+    }
+
+    /** Returns whether an entry comes from version 0.7.0, which reported some findings in {@linkplain Occurrence#otherForms another form}. */
+    boolean isOld(AcceptedFinding entry) {
+        return oldEntries.contains(entry);
+    }
+
+    /** Makes entries accept only the findings that they name. */
+    void renew(Collection<AcceptedFinding> renewed) {
+        renewed.forEach(oldEntries::remove);
     }
 
     /** Returns the accepted findings of all tests. */

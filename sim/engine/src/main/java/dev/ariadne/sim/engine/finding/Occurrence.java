@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param endsRun whether the run has not continued past this occurrence
  * @param followsFault whether a stall or a planned fault precedes this occurrence
  * @param otherForms the occurrences that version 0.7.0 would have reported instead: the symptoms of a deadlock that it did not recognize, or a cycle
- *     of locks that it reported before an interrupt could end it. An entry for one of them accepts this occurrence too.
+ *     of locks that it reported before an interrupt could end it. An entry of that version for one of them accepts this occurrence too.
  */
 public record Occurrence(
         FindingId id, SeedFailure failure, boolean endsRun, boolean followsFault, List<Occurrence> otherForms) {
