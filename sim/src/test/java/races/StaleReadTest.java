@@ -30,6 +30,8 @@ class StaleReadTest {
             strings = {
                 "stopFlag",
                 "flagBehindGetter",
+                "flagWithTask",
+                "flagBehindLambda",
                 "flagInArray",
                 "messagePassing",
                 "unsafePublication",
@@ -59,6 +61,7 @@ class StaleReadTest {
                 "publicationInSkipList",
                 "publicationInReferenceQueue",
                 "publicationThroughReflection",
+                "publicationThroughMethodHandles",
                 "interruptThatAnotherThreadDetects",
                 "publicationAfterFence",
                 "valueThatAnEarlierThreadHasSeen",
@@ -79,6 +82,8 @@ class StaleReadTest {
                 "loopsThatSleepOrSynchronize",
                 "loopWithAnotherExit",
                 "loopWithAnotherExitInItsGetter",
+                "loopWithAnotherExitInItsLambda",
+                "loopThatItsTaskEnds",
                 "loopThatComputesDuringLongSleep",
                 "readAfterStateOfThread"
             })

@@ -1,16 +1,20 @@
 package races;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.workload.Concurrently;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import searching.Launches;
 
-/** Tests with data races, for {@link StaleReadTest}. The first five need a stale read to fail, and the others must pass. */
+/** Tests with data races, for {@link StaleReadTest}. The first ones need a stale read to fail, and the others must pass. */
 @OnMachine
 @EnabledIf(Launches.IS_LAUNCHED)
 @SuppressWarnings({"NonFinalStaticField", "ThreadPriorityCheck"})
@@ -93,6 +98,37 @@ class Visibility {
         Thread.sleep(2);
         isStopped = true; // cause: stopFlag write
         worker.join();
+    }
+
+    @Test
+    void flagWithTask() throws Exception {
+        Runnable task = () -> sum++;
+        Thread worker = started(() -> {
+            while (!isStopped) { // cause: flagWithTask read
+                task.run();
+            }
+        });
+        Thread.sleep(100);
+        isStopped = true; // cause: flagWithTask write
+        worker.join();
+    }
+
+    @Test
+    void flagBehindLambda() throws Exception {
+        BooleanSupplier isCancelled = () -> isStopped; // cause: flagBehindLambda read
+        Runnable task = this::work;
+        Thread worker = started(() -> {
+            while (!isCancelled.getAsBoolean()) {
+                task.run();
+            }
+        });
+        Thread.sleep(100);
+        isStopped = true; // cause: flagBehindLambda write
+        worker.join();
+    }
+
+    private void work() {
+        sum++;
     }
 
     @Test
@@ -382,6 +418,47 @@ class Visibility {
                 },
                 () -> assertThat(version == 0 || isReady).isTrue(),
                 () -> assertThat(field.getLong(this) == 0 || isReady).isTrue());
+    }
+
+    @Test
+    void publicationThroughMethodHandles() throws Exception {
+        MethodHandle setter = MethodHandles.lookup().findSetter(Visibility.class, "version", long.class);
+        MethodHandle getter = MethodHandles.lookup().unreflectGetter(Visibility.class.getDeclaredField("version"));
+        Concurrently.run(
+                () -> {
+                    isReady = true;
+                    assertThatCode(() -> setter.invoke(this, 1)).doesNotThrowAnyException();
+                },
+                () -> assertThat(version == 0 || isReady).isTrue(),
+                () -> assertThatCode(() -> assertThat((long) getter.invoke(this) == 0 || isReady)
+                                .isTrue())
+                        .doesNotThrowAnyException());
+    }
+
+    private void loopWhileFlagIsSet(BooleanSupplier isDone, Runnable task) throws Exception {
+        Thread worker = started(() -> {
+            while (!isDone.getAsBoolean()) {
+                task.run();
+            }
+        });
+        isReady = true;
+        worker.join();
+    }
+
+    @Test
+    void loopThatItsTaskEnds() throws Exception {
+        List<Object> done = new ArrayList<>();
+        loopWhileFlagIsSet(() -> isReady, () -> {
+            done.add(this);
+            if (done.size() == 20_000) {
+                isReady = true;
+            }
+        });
+    }
+
+    @Test
+    void loopWithAnotherExitInItsLambda() throws Exception {
+        loopWhileFlagIsSet(() -> isReady || sum >= 20_000, this::work);
     }
 
     @Test

@@ -213,8 +213,11 @@ public final class ThreadClock implements RaceHooks.Listener {
         if (isChecked && (!isCall || (target != null && site.callsUnsafe(target)))) {
             record(target == null ? process : target, key, siteIndex, site);
         }
-        if (memory != null && !isCall) {
-            memory.before(target, key, site, isChecked, !isExempt);
+        if (memory != null) {
+            memory.reaches(site);
+            if (!isCall) {
+                memory.before(target, key, site, isChecked, !isExempt);
+            }
         }
     }
 

@@ -37,6 +37,7 @@ public final class ThreadMemory {
     private final ThreadClock clock;
     private final Detector detector;
     private final Owner owner;
+    private final CallbackLoop callbackLoop = new CallbackLoop();
     private long synchronizedAt;
 
     /** The stale reads and the iterations of flag loops since the thread last synchronized or was shown a write. */
@@ -67,10 +68,21 @@ public final class ThreadMemory {
     public void synchronize() {
         synchronizedAt = owner.now();
         streak = 0;
+        callbackLoop.reset();
     }
 
     public void iteratedOnFlag(int count) {
         flagIterations += count;
+    }
+
+    /** See {@link CallbackLoop#iterated}. */
+    public boolean iteratedWithCallbacks(long total) {
+        return callbackLoop.iterated(total);
+    }
+
+    /** Must be called at each checked site, including the calls of collections. */
+    void reaches(SiteState site) {
+        callbackLoop.reaches(site.code);
     }
 
     void nextStaticIsIn(@Nullable Class<?> type) {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.thread.LoopHooks;
+import dev.ariadne.sim.race.ThreadMemory;
 
 /** Accounts for the processor time of one thread, and pauses the thread while its work takes simulated time. */
 final class Computation {
@@ -126,6 +127,16 @@ final class Computation {
             computeFor(nanos);
         } else if (nanos > 0) {
             threads.schedule.addLoopIterations(-FLAG_ITERATIONS_MAX);
+        }
+    }
+
+    /** Only a run with stale reads can see what the callbacks do. In any other run, a flag loop merely counts as less work. */
+    void afterIterationsWithCallbacks(int count, long total) {
+        ThreadMemory memory = thread.memory;
+        if (memory == null
+                ? !threads.schedule.permitsStaleReads()
+                : SimThread.simulate(() -> memory.iteratedWithCallbacks(total))) {
+            afterFlagIterations(count);
         }
     }
 

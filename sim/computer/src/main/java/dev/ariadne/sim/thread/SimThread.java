@@ -442,6 +442,11 @@ public final class SimThread extends ProcessGuest {
     }
 
     @Override
+    public void iteratedWithCallbacks(int count, long total) {
+        computation.afterIterationsWithCallbacks(count, total);
+    }
+
+    @Override
     public void beforeCollection() {
         threads.schedule.addLoopIterations(2L * LoopHooks.ITERATIONS); // a full collection takes about as long
         if (memory != null) {

@@ -2,7 +2,6 @@ package dev.ariadne.sim.agent.bytecode;
 
 import dev.ariadne.sim.agent.bytecode.MethodCode.Instruction;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,14 +24,34 @@ public final class Callees {
     private static final List<String> CALLBACK_TYPES =
             List.of("java/lang/Runnable", "java/util/concurrent/Callable", "java/util/function/");
 
+    private static final Call UNSEEN = new Call("java/lang/Object", "");
+
     /** @param method the name and descriptor */
     public record Call(String owner, String method) {}
 
     private final Function<Call, @Nullable MethodCode> methods;
 
+    private final List<Call> ofCondition;
+    private final List<Call> ofLoop;
+
     /** @param methods returns the code of a method of the program, or null */
     public Callees(Function<Call, @Nullable MethodCode> methods) {
+        this(methods, List.of(), List.of());
+    }
+
+    private Callees(Function<Call, @Nullable MethodCode> methods, List<Call> ofCondition, List<Call> ofLoop) {
         this.methods = methods;
+        this.ofCondition = ofCondition;
+        this.ofLoop = ofLoop;
+    }
+
+    /**
+     * Returns a reader for which each callback stands for the methods that a running loop has called.
+     *
+     * @param ofCondition the methods through which the loop's condition has read its flag. If there are none, a callback in the condition is no getter.
+     */
+    public Callees withCallbacks(List<Call> ofCondition, List<Call> ofLoop) {
+        return new Callees(methods, ofCondition.isEmpty() ? List.of(UNSEEN) : ofCondition, ofLoop);
     }
 
     /** Returns the variable that an instruction reads or writes if it accesses an array, and otherwise null. */
@@ -59,31 +78,39 @@ public final class Callees {
         final Set<String> read = new HashSet<>();
         final Set<String> written = new HashSet<>();
 
-        /** Whether a call reaches a lambda or an abstract method, which may write any variable. */
-        private boolean callsBack;
+        /** Whether a call reaches a lambda or an abstract method, whose code is known only when the program runs. */
+        boolean callsBack;
 
         private int decisions;
         private boolean isOpaque;
-
-        boolean mayWriteAnyOf(Set<Object> variables) {
-            return callsBack || !Collections.disjoint(variables, written);
-        }
 
         boolean isGetter() {
             return !isOpaque && decisions <= 1 && written.isEmpty();
         }
     }
 
-    Effects of(Call first) {
+    Effects inCondition(Call call) {
+        return of(call, ofCondition);
+    }
+
+    Effects inBody(Call call) {
+        return of(call, ofLoop);
+    }
+
+    private Effects of(Call first, List<Call> callbacks) {
         Effects effects = new Effects();
         Set<Call> seen = new HashSet<>(List.of(first));
         ArrayDeque<Call> left = new ArrayDeque<>(seen);
         for (int count = 0; !left.isEmpty(); count++) {
             Call call = left.remove();
-            MethodCode code = count < METHODS_MAX ? methods.apply(call) : null;
+            MethodCode code = count < METHODS_MAX + callbacks.size() ? methods.apply(call) : null;
             if (code == null || code.instructions.isEmpty()) {
-                effects.isOpaque |= !VALUE_TYPES.contains(call.owner);
-                effects.callsBack |= code != null || CALLBACK_TYPES.stream().anyMatch(call.owner::startsWith);
+                if (code != null || CALLBACK_TYPES.stream().anyMatch(call.owner::startsWith)) {
+                    effects.callsBack = true;
+                    callbacks.stream().filter(seen::add).forEach(left::add);
+                } else {
+                    effects.isOpaque |= !VALUE_TYPES.contains(call.owner);
+                }
                 continue;
             }
             for (Instruction each : code.instructions) {

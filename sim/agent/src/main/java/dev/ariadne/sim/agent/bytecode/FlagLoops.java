@@ -31,6 +31,13 @@ final class FlagLoops extends MethodVisitor {
             Set<Object> tested,
             @Nullable Object written) {}
 
+    private enum Kind {
+        FLAG_LOOP,
+        /** A flag loop, unless one of its callbacks ends it. */
+        WITH_CALLBACKS,
+        OTHER,
+    }
+
     private final List<Step> steps = new ArrayList<>();
     private final Map<Label, Integer> positions = new HashMap<>();
 
@@ -52,21 +59,23 @@ final class FlagLoops extends MethodVisitor {
         this.callees = callees;
     }
 
-    /** Selects the backward jumps of the flag loops from those of the open loops. */
-    BitSet amongOpen(BitSet open) {
-        BitSet found = new BitSet();
+    /** Returns the loops of the method, which must have been visited. */
+    Loops classify(int locals, BitSet open) {
+        Loops loops = new Loops(locals, open, new BitSet(), new BitSet());
         for (int jump = open.nextSetBit(0); jump >= 0; jump = open.nextSetBit(jump + 1)) {
             int end = backwardJumps.get(jump);
-            found.set(jump, isFlagLoop(positionOf(steps.get(end).target), end));
+            Kind kind = kindOf(positionOf(steps.get(end).target), end);
+            loops.onFlags().set(jump, kind == Kind.FLAG_LOOP);
+            loops.withCallbacks().set(jump, kind == Kind.WITH_CALLBACKS);
         }
-        return found;
+        return loops;
     }
 
     private int positionOf(@Nullable Label label) {
         return positions.getOrDefault(label, Integer.MAX_VALUE);
     }
 
-    private boolean isFlagLoop(int start, int end) {
+    private Kind kindOf(int start, int end) {
         Set<Object> tested = new HashSet<>();
         Set<@Nullable Object> written = new HashSet<>();
         Set<Object> beforeExit = new HashSet<>();
@@ -84,27 +93,37 @@ final class FlagLoops extends MethodVisitor {
             }
         }
         tested.removeIf(Call.class::isInstance);
-        return exits <= 1 && Collections.disjoint(tested, written) && !mayEndThroughCall(beforeExit, written);
+        return exits <= 1 && Collections.disjoint(tested, written) ? kindByCalls(beforeExit, written) : Kind.OTHER;
     }
 
-    /** Returns whether a call in the loop's condition may change its result by itself, or whether any call changes a variable of that condition. */
-    private boolean mayEndThroughCall(Set<Object> condition, Set<@Nullable Object> written) {
+    /** A call ends the loop if it is in the condition and may change its own result, or if it changes a variable of the condition. */
+    private Kind kindByCalls(Set<Object> condition, Set<@Nullable Object> written) {
         Set<Object> read = new HashSet<>();
+        boolean callsBack = false;
         for (Object each : condition) {
             if (each instanceof Call call) {
-                Callees.Effects effects = callees.of(call);
-                if (!effects.isGetter()) {
-                    return true;
+                Callees.Effects effects = callees.inCondition(call);
+                if (!effects.isGetter() || (callsBack && effects.callsBack)) {
+                    return Kind.OTHER;
                 }
+                callsBack |= effects.callsBack;
                 read.addAll(effects.read);
             } else {
                 read.add(each);
             }
         }
-        return !read.isEmpty()
-                && written.stream()
-                        .anyMatch(each ->
-                                each instanceof Call call ? callees.of(call).mayWriteAnyOf(read) : read.contains(each));
+        for (Object each : read.isEmpty() ? Set.of() : written) {
+            if (each instanceof Call call) {
+                Callees.Effects effects = callees.inBody(call);
+                if (!Collections.disjoint(read, effects.written)) {
+                    return Kind.OTHER;
+                }
+                callsBack |= effects.callsBack;
+            } else if (read.contains(each)) {
+                return Kind.OTHER;
+            }
+        }
+        return callsBack ? Kind.WITH_CALLBACKS : Kind.FLAG_LOOP;
     }
 
     private static boolean leavesMethod(int opcode) {

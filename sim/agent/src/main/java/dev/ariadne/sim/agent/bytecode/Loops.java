@@ -23,10 +23,11 @@ import org.objectweb.asm.Opcodes;
  * @param locals the number of the method's own locals
  * @param open has one bit for each backward jump, in the order of the code; the bit is set if the jump belongs to an open loop
  * @param onFlags has the bit of each backward jump that belongs to a flag loop
+ * @param withCallbacks has the bits of the loops that are flag loops unless a lambda or an abstract method ends them
  */
-public record Loops(int locals, BitSet open, BitSet onFlags) {
-    /** The tests of other modules cannot name ASM's types, because this module's jar relocates them. */
-    static Map<String, Loops> ofFile(byte[] classFile, Callees callees) {
+public record Loops(int locals, BitSet open, BitSet onFlags, BitSet withCallbacks) {
+    /** Other modules cannot name ASM's types, because this module's jar relocates them. */
+    public static Map<String, Loops> ofFile(byte[] classFile, Callees callees) {
         return of(new ClassReader(classFile), callees);
     }
 
@@ -146,7 +147,7 @@ public record Loops(int locals, BitSet open, BitSet onFlags) {
         @Override
         public void visitMaxs(int stack, int locals) {
             if (backwardJumps > 0) {
-                found.put(method, new Loops(locals, open, flags.amongOpen(open)));
+                found.put(method, flags.classify(locals, open));
             }
         }
     }

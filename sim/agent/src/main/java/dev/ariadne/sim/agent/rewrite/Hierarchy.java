@@ -115,7 +115,7 @@ public final class Hierarchy {
     }
 
     /** Returns a reader of the program's methods. It keeps the code that it has parsed. */
-    Callees callees() {
+    public Callees callees() {
         Map<String, Map<String, MethodCode>> parsed = new HashMap<>();
         return new Callees(call -> {
             for (String at = call.owner(); at != null && isOfProgram(at); at = info(at).parent) {

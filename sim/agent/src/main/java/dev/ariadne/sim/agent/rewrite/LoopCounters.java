@@ -38,7 +38,7 @@ final class LoopCounters {
         /** A {@code continue} can precede the step of the index, so the last jump to a head decides. */
         boolean isOpen;
 
-        boolean isOnFlag;
+        String hookIfOpen = "LoopHooks.open";
     }
 
     LoopCounters(MethodVisitor out, Loops loops, boolean isUserCode) {
@@ -74,9 +74,16 @@ final class LoopCounters {
             return target;
         }
         Detour detour = detours.computeIfAbsent(target, any -> new Detour());
-        detour.isOnFlag = isUserCode && loops.onFlags().get(backwardJumps);
+        detour.hookIfOpen = hookOf(backwardJumps);
         detour.isOpen = loops.open().get(backwardJumps++);
         return detour.start;
+    }
+
+    private String hookOf(int jump) {
+        if (isUserCode && loops.onFlags().get(jump)) {
+            return "LoopHooks.onFlag";
+        }
+        return isUserCode && loops.withCallbacks().get(jump) ? "LoopHooks.withCallbacks" : "LoopHooks.open";
     }
 
     /** @param frameOf emits the stack map frame of a label again */
@@ -92,8 +99,7 @@ final class LoopCounters {
             out.visitJumpInsn(Opcodes.IFNE, head);
             if (detour.isOpen) {
                 out.visitVarInsn(Opcodes.ILOAD, counter);
-                Rules.hook(detour.isOnFlag ? "LoopHooks.onFlag" : "LoopHooks.open")
-                        .emitCall(out, "(I)V");
+                Rules.hook(detour.hookIfOpen).emitCall(out, "(I)V");
             } else {
                 Rules.hook("ThreadHooks.turns").emitCall(out, "()V");
             }

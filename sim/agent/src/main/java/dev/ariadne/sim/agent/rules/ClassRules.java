@@ -140,6 +140,11 @@ final class ClassRules {
         rules.returns(LOOKUP + "findVirtual(" + CLASS + nameAndType, "IndirectCalls.found");
         rules.returns(LOOKUP + "unreflect(Ljava/lang/reflect/Method;" + handle, "IndirectCalls.found");
         rules.returns(LOOKUP + "bind(" + OBJECT + nameAndType, "IndirectCalls.bound");
+        for (String access : List.of("Getter", "Setter")) {
+            rules.returns(LOOKUP + "find" + access + "(" + CLASS + STRING + CLASS + handle, "FieldHandles.found");
+            rules.returns(LOOKUP + "findStatic" + access + "(" + CLASS + STRING + CLASS + handle, "FieldHandles.found");
+            rules.returns(LOOKUP + "unreflect" + access + "(Ljava/lang/reflect/Field;" + handle, "FieldHandles.found");
+        }
     }
 
     private static void linking(Rules rules) {

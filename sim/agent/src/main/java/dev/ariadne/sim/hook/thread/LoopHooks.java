@@ -36,6 +36,15 @@ public final class LoopHooks {
         open(total);
     }
 
+    /** Replaces {@link #open} in a loop of the user's code that is a flag loop unless one of its callbacks ends it. */
+    public static void withCallbacks(int total) {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.iteratedWithCallbacks(OPEN_ITERATIONS, Integer.toUnsignedLong(total));
+        }
+        open(total);
+    }
+
     /** Reports a call of a mock. Mockito is shared, so its code has no switch points that show how long the call takes. */
     public static void callsMock(Object handler) {
         Guest guest = Guest.current();

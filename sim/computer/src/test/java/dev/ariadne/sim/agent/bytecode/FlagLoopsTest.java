@@ -154,5 +154,7 @@ class FlagLoopsTest {
                         "waitsUntilBreak()V",
                         "waitsThroughGetter()V",
                         "waitsAfterCall()V");
+        assertThat(Maps.filterValues(loops, each -> !each.withCallbacks().isEmpty()))
+                .containsOnlyKeys("runsTask(Ljava/lang/Runnable;)V");
     }
 }
