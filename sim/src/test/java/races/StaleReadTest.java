@@ -62,6 +62,7 @@ class StaleReadTest {
                 "publicationInReferenceQueue",
                 "publicationThroughReflection",
                 "publicationThroughMethodHandles",
+                "handleOfVolatileFieldIsDirect",
                 "interruptThatAnotherThreadDetects",
                 "publicationAfterFence",
                 "valueThatAnEarlierThreadHasSeen",
@@ -84,6 +85,7 @@ class StaleReadTest {
                 "loopWithAnotherExitInItsGetter",
                 "loopWithAnotherExitInItsLambda",
                 "loopThatItsTaskEnds",
+                "loopThatItsLastTaskEnds",
                 "loopThatComputesDuringLongSleep",
                 "readAfterStateOfThread"
             })

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.workload.Concurrently;
@@ -16,6 +17,8 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -454,6 +457,20 @@ class Visibility {
                 isReady = true;
             }
         });
+    }
+
+    @Test
+    void loopThatItsLastTaskEnds() throws Exception {
+        Iterator<Runnable> tasks = Iterables.concat(
+                        Collections.<Runnable>nCopies(20_000, this::work), List.<Runnable>of(() -> isReady = true))
+                .iterator();
+        loopWhileFlagIsSet(() -> isReady, () -> tasks.next().run());
+    }
+
+    @Test
+    void handleOfVolatileFieldIsDirect() throws Exception {
+        MethodHandle getter = MethodHandles.lookup().findGetter(Visibility.class, "version", long.class);
+        assertThat(MethodHandles.lookup().revealDirect(getter).getName()).isEqualTo("version");
     }
 
     @Test

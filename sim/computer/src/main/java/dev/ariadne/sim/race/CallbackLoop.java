@@ -16,12 +16,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a thread's current loop {@linkplain Loops#withCallbacks with callbacks} is a flag loop. It records the methods that some iterations
- * reach, and repeats the analysis with their code. A callback can end the loop only if it has state, and then it reaches a checked site. The hooks
- * must be disabled.
+ * reach, and repeats the analysis with their code. A callback that has reached no checked site in those iterations stays unknown. The hooks must be
+ * disabled.
  */
 final class CallbackLoop {
     /** The recording begins after this many iterations without synchronization. A lower value examines more loops that only compute. */
@@ -79,6 +80,10 @@ final class CallbackLoop {
         return isFlagLoop;
     }
 
+    boolean isFlagLoop() {
+        return isFlagLoop;
+    }
+
     void reaches(CheckedSite site) {
         if (!callers.isEmpty()) {
             paths.computeIfAbsent(
@@ -109,17 +114,20 @@ final class CallbackLoop {
         }
         Callees assumed = new Hierarchy(type -> fileOf(type, method.type), type -> !type.startsWith("java/")).callees();
         // The receiver of the condition's call may be a field, which the loop's own code reads first.
-        List<Call> ofCondition = recording.paths.stream()
-                .filter(path -> !path.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        List<List<Call>> calling =
+                recording.paths.stream().filter(path -> !path.isEmpty()).toList();
         Callees seen = assumed.withCallbacks(
-                ofCondition,
-                recording.paths.stream().flatMap(List::stream).distinct().toList());
+                methodsOf(calling.stream()
+                        .filter(path -> path.get(0).equals(calling.get(0).get(0)))),
+                methodsOf(calling.stream()));
         Loops loops = Loops.ofFile(file, assumed).get(method.nameAndDescriptor);
         return loops != null
                 && !loops.withCallbacks().isEmpty()
                 && loops.equals(Loops.ofFile(file, seen).get(method.nameAndDescriptor));
+    }
+
+    private static List<Call> methodsOf(Stream<List<Call>> paths) {
+        return paths.flatMap(List::stream).distinct().toList();
     }
 
     private static byte @Nullable [] fileOf(String type, Class<?> neighbour) {

@@ -17,6 +17,9 @@ public final class ThreadMemory {
     /** A thread sees the latest value after this many stale reads in a row. The number is prime, so that a loop hardly ever ends there by itself. */
     private static final int STREAK_MAX = 10_007;
 
+    /** Replaces that number in a loop with callbacks, because a task that has not run yet may end the loop. A higher value slows each such report. */
+    private static final int STREAK_WITH_CALLBACKS_MAX = 250_007;
+
     /** A flag loop that waits for a variable reads it at most this often in each iteration. */
     private static final int READS_PER_ITERATION = 4;
 
@@ -78,6 +81,11 @@ public final class ThreadMemory {
     /** See {@link CallbackLoop#iterated}. */
     public boolean iteratedWithCallbacks(long total) {
         return callbackLoop.iterated(total);
+    }
+
+    /** Returns whether the recent iterations of a flag loop have missed a write. */
+    public boolean keepsMissingWrite() {
+        return streak > 0 && streak * 2 >= flagIterations;
     }
 
     /** Must be called at each checked site, including the calls of collections. */
@@ -216,7 +224,7 @@ public final class ThreadMemory {
             write.missedBy.add(clock);
         }
         flagIterations = streak == 0 ? 0 : flagIterations;
-        if (++streak < STREAK_MAX) {
+        if (++streak < (callbackLoop.isFlagLoop() ? STREAK_WITH_CALLBACKS_MAX : STREAK_MAX)) {
             return true;
         } else if (flagIterations * READS_PER_ITERATION >= streak) {
             suspect = new EndlessLoop(clock.name, describe(write, site));

@@ -133,9 +133,12 @@ final class Computation {
     /** Only a run with stale reads can see what the callbacks do. In any other run, a flag loop merely counts as less work. */
     void afterIterationsWithCallbacks(int count, long total) {
         ThreadMemory memory = thread.memory;
-        if (memory == null
+        boolean isFlagLoop = memory == null
                 ? !threads.schedule.permitsStaleReads()
-                : SimThread.simulate(() -> memory.iteratedWithCallbacks(total))) {
+                : SimThread.simulate(() -> memory.iteratedWithCallbacks(total));
+        if (isFlagLoop && memory != null && memory.keepsMissingWrite()) {
+            memory.iteratedOnFlag(count); // a pause would show the write
+        } else if (isFlagLoop) {
             afterFlagIterations(count);
         }
     }

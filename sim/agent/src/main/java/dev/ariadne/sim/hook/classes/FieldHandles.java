@@ -37,11 +37,27 @@ public final class FieldHandles {
                     ? report.bindTo(null)
                     : report.asType(
                             report.type().changeParameterType(0, handle.type().parameterType(0)));
-            return MethodHandles.foldArguments(handle, report);
+            return withMemberOf(handle, MethodHandles.foldArguments(handle, report));
         } catch (IllegalArgumentException notDirect) {
             return handle;
         } finally {
             Guest.endOutside();
+        }
+    }
+
+    /** Returns a handle that {@link Lookup#revealDirect} treats like the original. */
+    private static MethodHandle withMemberOf(MethodHandle original, MethodHandle wrapper) {
+        try {
+            Class<?> member = Class.forName("java.lang.invoke.MemberName");
+            return (MethodHandle) Privileged.method(
+                            MethodHandle.class, "withInternalMemberName", MethodHandle.class, member, boolean.class)
+                    .invoke(
+                            wrapper,
+                            Privileged.method(MethodHandle.class, "internalMemberName", member)
+                                    .invoke(original),
+                            false);
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
         }
     }
 }
