@@ -239,7 +239,7 @@ public final class Acceptance {
             }
             // The entry of another form may have further causes, so it stays.
             file.removeFindings(Sets.difference(imprecise, ofOtherForms));
-            file.renew(named.values());
+            file.renew(Sets.intersection(imprecise, ofOtherForms));
         });
         List<String> lines = new ArrayList<>();
         long added =

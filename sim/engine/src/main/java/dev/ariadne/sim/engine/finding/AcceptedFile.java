@@ -194,10 +194,12 @@ public final class AcceptedFile {
      */
     public void addFinding(AcceptedFinding found, Set<AcceptedFinding> imprecise, String comment) {
         AcceptedFinding merged = found;
+        boolean staysOld = false;
         Set<String> kept = new LinkedHashSet<>();
         for (AcceptedFinding earlier : findings()) {
             if (earlier.isFor(found) || imprecise.contains(earlier)) {
                 merged = merged.widenedBy(earlier);
+                staysOld |= earlier.isFor(found) && isOld(earlier);
                 kept.add(earlier.isFor(found) ? entries.remove(earlier) : entries.get(earlier));
             }
         }
@@ -206,6 +208,9 @@ public final class AcceptedFile {
         }
         kept.remove("");
         entries.put(merged, String.join("; ", kept));
+        if (staysOld) {
+            oldEntries.add(merged);
+        }
     }
 
     public void removeFindings(Set<AcceptedFinding> findings) {
