@@ -151,6 +151,9 @@ final class RunFaults {
         }
         // The sweep replaces the faults of a seed, but not its rolling upgrades.
         window.startRollouts(spec.isSwept() ? 0 : spec.generatesFrom(), clientsAreActive);
+        if (spec.generatesFaults() && !hasScript && sim.simulator.checksEffects()) {
+            window.resetStatements();
+        }
         window.generateFrom(spec.generatesFrom(), clientsAreActive);
         return window;
     }

@@ -69,6 +69,7 @@ public final class FaultWindow {
     private @Nullable Rollouts rollouts;
     private @Nullable FaultSeries series;
     private @Nullable ClientPauses clientPauses;
+    private @Nullable StatementResets statementResets;
     private boolean isExtended;
 
     /** The time at which the outages so far end, and the time at which the system should have recovered from them. Both need an overrun. */
@@ -367,6 +368,16 @@ public final class FaultWindow {
                 .toList();
     }
 
+    /** Adds a reset at a statement to each random reset. Such a window must have no series. */
+    public void resetStatements() {
+        if (faults.kinds().contains(FaultKind.RESET)) {
+            StatementResets resets =
+                    new StatementResets(nemesis, atSteps, scope, world.draws("faults.statements", world.now()));
+            atSteps.offerPassesTo(pass -> mayGenerate() && resets.offer(pass, world.now()));
+            statementResets = resets;
+        }
+    }
+
     /** Generates faults from the seed for as long as the condition holds. */
     public void generateWhile(BooleanSupplier clientsAreActive) {
         if (faults.names().isEmpty()) {
@@ -476,6 +487,9 @@ public final class FaultWindow {
             List<TimedFault> lines = generator.generate(kind, at, draws);
             TimedFault counted = FaultCounts.principal(kind, lines);
             lines.forEach(timed -> inject(timed.equals(counted) ? kind : null, timed));
+            if (statementResets != null && kind.equals(FaultKind.RESET.name())) {
+                statementResets.arm(lines.get(lines.size() - 1).at() + 1);
+            }
         }
     }
 
