@@ -62,11 +62,21 @@ class EffectsTest {
         /** The second of two racing copies updates the new row, and raises its version. */
         @SimTest(seeds = 1, strict = true)
         void versioned(Sim sim) {
+            raiseInRace(sim, 0);
+        }
+
+        /** A quantity of 2 looks like a version that begins with 1, so such a version must be ignored. */
+        @SimTest(seeds = 1)
+        void counted(Sim sim) {
+            raiseInRace(sim, 1);
+        }
+
+        private static void raiseInRace(Sim sim, int first) {
             Map<String, Integer> versions = new ConcurrentSkipListMap<>();
             Workload.Operation operation = id -> {
                 if (!versions.containsKey(id)) {
                     Thread.sleep(1);
-                    versions.merge(id, 0, (old, any) -> old + 1);
+                    versions.merge(id, first, (old, any) -> old + 1);
                 }
             };
             DataStore store = () -> List.of(Table.of(
@@ -111,6 +121,11 @@ class EffectsTest {
     void difference_that_no_client_sees_is_listed_and_does_not_fail() throws IOException {
         assertThat(SAMPLES.failures("versioned")).isEmpty();
         assertThat(SAMPLES.summary("versioned")).contains("the data in job.version, because it differs");
+    }
+
+    @Test
+    void race_that_raises_a_constant_other_than_zero_fails() {
+        assertThat(SAMPLES.report("counted", "shrink=0")).contains("left wrong values in job");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
+import com.google.common.primitives.Longs;
 import dev.ariadne.sim.effects.compare.ClientMismatch.Kind;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Observer;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,11 +45,8 @@ final class ClientView {
     private final boolean setsCookies;
     private Set<Operation> deviating = Set.of();
 
-    /** The reads that were not compared for some operation, because its client may lack a cookie. */
-    final Set<String> readsWithoutCookie = new TreeSet<>();
-
-    /** The writes of which a racing copy has reported that it has changed nothing. */
-    final Set<String> losersOfRaces = new TreeSet<>();
+    /** A noun phrase for each kind of response that was not compared. */
+    final Set<String> gaps = new TreeSet<>();
 
     /** The responses that no serial order has. */
     static final class Mismatches {
@@ -186,32 +185,55 @@ final class ClientView {
         Match hasBody =
                 (trial, attempt) -> masked(trial.responses).contains(masks.apply(responses.rowOf(attempt, operation)));
         // Under READ COMMITTED, each of two racing requests may return the entity without the change of the other one.
+        Predicate<Attempt> isUsual = attempt -> sameStatuses.stream().anyMatch(trial -> hasBody.test(trial, attempt));
+        List<Attempt> usual = successes.stream().filter(isUsual).toList();
         return successes.stream()
-                .filter(attempt -> sameStatuses.stream().noneMatch(trial -> hasBody.test(trial, attempt)))
-                .filter(attempt -> !excuseLoser(operation, attempt, successes))
+                .filter(isUsual.negate())
+                .filter(attempt -> !operation.isRace
+                        || !(excuseQuery(operation, attempt) || excuseLoser(operation, attempt, usual)))
                 .findFirst()
                 .map(wrong -> firstMismatch(Kind.RESPONSE, operation, List.of(wrong), sameStatuses.get(0), hasBody));
     }
 
+    /** A POST that changes no data may show a state between the commits of the other request, as a racing GET may. PowerJob lists its entities so. */
+    private boolean excuseQuery(Operation operation, Attempt attempt) {
+        boolean isQuery = operation.stepsOfTail().size() > 1 && specification.neverChangesData(attempt.step);
+        if (isQuery) {
+            gaps.add(
+                    "the body of " + responses.nameOf(attempt.step)
+                            + " in a race, because that request changes no compared data, and may show the other request half done");
+        }
+        return isQuery;
+    }
+
     /**
-     * Returns whether a response differs from that of its racing copy only in a 0 instead of a 1, and notes that. Both copies may find a row, which only
-     * one of them then changes. The other copy's response is still compared.
+     * Returns whether a response differs from the usual one of its racing copy only in reporting that it has changed nothing. Both copies may find a
+     * row, which only one of them then changes, as with ShenYu's deletions.
      */
-    private boolean excuseLoser(Operation operation, Attempt attempt, List<Attempt> successes) {
+    private boolean excuseLoser(Operation operation, Attempt attempt, List<Attempt> usual) {
         Row loser = masks.apply(responses.rowOf(attempt, operation));
-        boolean hasLost = operation.isRace
-                && successes.stream()
+        Counts change = specification.changeOf(attempt.step);
+        long rows = Math.max(change.copies().count(), change.times(-1).copies().count());
+        boolean hasLost = !specification.accumulates(attempt.step)
+                && usual.stream()
                         .filter(copy -> copy.step == attempt.step)
                         .map(copy -> masks.apply(responses.rowOf(copy, operation)))
-                        .anyMatch(winner -> winner.differences(loser).size() == 1
-                                && winner.differences(loser).stream()
-                                        .allMatch(name -> winner.wholeValueOf(name)
-                                                        .equals("1")
-                                                && loser.wholeValueOf(name).equals("0")));
+                        .anyMatch(winner -> winner.differences(loser).stream()
+                                .allMatch(name ->
+                                        reportsNoChange(winner.wholeValueOf(name), loser.wholeValueOf(name), rows)));
         if (hasLost) {
-            losersOfRaces.add(responses.nameOf(attempt.step));
+            gaps.add("the response of a racing copy of " + responses.nameOf(attempt.step)
+                    + ", because it has 0 or false where the other copy may report its changes");
         }
         return hasLost;
+    }
+
+    /** A number that exceeds the changed rows is an amount, and not a count of those rows. */
+    private static boolean reportsNoChange(String usual, String actual, long changedRows) {
+        Long count = Longs.tryParse(usual);
+        return count == null
+                ? usual.equals("true") && actual.equals("false")
+                : count > 0 && count <= changedRows && actual.equals("0");
     }
 
     /** Says whether a trial has a response like that of an attempt. */
@@ -307,7 +329,8 @@ final class ClientView {
                 .toList();
         // A client that has never received an acknowledgement may lack a cookie, without which it sees nothing.
         if (setsCookies && showsNothingWithoutAcknowledgement(operation, withThatResult)) {
-            readsWithoutCookie.add(responses.nameOf(step));
+            gaps.add("the result of " + responses.nameOf(step)
+                    + " after a write without an acknowledgement, because its client may lack a cookie");
             return Optional.empty();
         }
         Kind kind = classifyRead(operation, matches.get(0), withThatResult);

@@ -25,8 +25,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks the effects of one workload in one run. */
@@ -261,8 +263,13 @@ public final class EffectsCheck {
         ofKeys.places()
                 .forEach(place ->
                         visibility.invisiblePlaces.put(place, "it follows generated keys, which may have gaps"));
+        Counts restless = restlessCellsIn(comparison.wrongCommon);
+        restless.places()
+                .forEach(place ->
+                        visibility.invisiblePlaces.put(place, "it also changes without faults, after a pause"));
         Differences ofRows = new Differences(specification, comparison, operations);
-        List<Difference> differences = new ArrayList<>(ofRows.all(comparison.wrongCommon.minus(ofKeys)));
+        List<Difference> differences =
+                new ArrayList<>(ofRows.all(comparison.wrongCommon.minus(ofKeys).minus(restless)));
         differences.addAll(ClientMismatch.describe(ofResponses.wrong.stream(), specification.settings.requests()));
         differences.addAll(ofRows.ofDeviations(visibility.visible));
         differences.addAll(ofFurtherDatabases);
@@ -284,17 +291,8 @@ public final class EffectsCheck {
         if (excess.rows().noneMatch(Row::isNumber)) {
             return Counts.NONE;
         }
-        Counts before = observer.snapshot().common();
-        boolean hasSucceeded = true;
-        try {
-            observer.prime();
-        } catch (IllegalStateException unavailable) {
-            hasSucceeded = false;
-        }
-        awaitEffects();
-        Snapshot now = observer.snapshot();
-        earlierCommon = earlierCommon.plus(now.common().minus(before));
-        if (!hasSucceeded) {
+        Snapshot now = primeAgain().orElse(null);
+        if (now == null) {
             return Counts.NONE;
         }
         Counts generators = observer.keyCounters()
@@ -309,14 +307,54 @@ public final class EffectsCheck {
                         && (excess.get(row).signum() < 0 || specification.learned.lateTables.contains(row.table()))));
     }
 
+    /**
+     * Returns the shared texts of an excess that no trial has changed, and that further operations change again only after a pause. RuoYi saves the
+     * session of a login at most once a minute. A text that each operation now changes shows a process that a fault has left in a wrong state.
+     */
+    private Counts restlessCellsIn(Counts excess) {
+        Counts texts = excess.filter(row ->
+                !row.isWhole() && !row.isNumber() && !row.cells().isEmpty() && !specification.writes(row.table()));
+        if (texts.isEmpty() || primeAgain().isEmpty()) {
+            return Counts.NONE;
+        }
+        Set<List<String>> atOnce = cellsChangedAfter(Duration.ZERO);
+        Set<List<String>> afterPause = cellsChangedAfter(specification.settings.recoveryLimit());
+        return texts.filter(row -> afterPause.contains(cellOf(row)) && !atOnce.contains(cellOf(row)));
+    }
+
+    private Set<List<String>> cellsChangedAfter(Duration pause) {
+        service.idle(pause);
+        Counts before = observer.snapshot().common();
+        return primeAgain().stream()
+                .flatMap(now -> now.common().minus(before).rows())
+                .map(EffectsCheck::cellOf)
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> cellOf(Row shared) {
+        return List.of(shared.place(), shared.sharedRow());
+    }
+
+    /** Runs further operations that no comparison includes, and returns the data after them, unless they have failed. */
+    private Optional<Snapshot> primeAgain() {
+        Counts before = observer.snapshot().common();
+        boolean hasSucceeded = true;
+        try {
+            observer.prime();
+        } catch (IllegalStateException unavailable) {
+            hasSucceeded = false;
+        }
+        awaitEffects();
+        Snapshot now = observer.snapshot();
+        earlierCommon = earlierCommon.plus(now.common().minus(before));
+        return hasSucceeded ? Optional.of(now) : Optional.empty();
+    }
+
     private List<String> gaps(Map<String, String> invisiblePlaces) {
         List<String> gaps = new ArrayList<>(observer.reader.gaps());
         gaps.addAll(specification.learned.further.gaps());
         invisiblePlaces.forEach((place, reason) -> gaps.add("the data in " + place + ", because " + reason));
-        clientView.readsWithoutCookie.forEach(read -> gaps.add("the result of " + read
-                + " after a write without an acknowledgement, because its client may lack a cookie"));
-        clientView.losersOfRaces.forEach(write -> gaps.add("the response of a racing copy of " + write
-                + ", because it has a 0 where the other copy has a 1, and may count the changed rows"));
+        gaps.addAll(clientView.gaps);
         return gaps;
     }
 

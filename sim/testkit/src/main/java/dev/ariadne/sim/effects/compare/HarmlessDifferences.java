@@ -66,13 +66,12 @@ final class HarmlessDifferences {
 
     /**
      * A new entity without amounts resembles an entry of a log. After a fault, the first write of a request is usually such an entity. So is the extra
-     * row of two rivals, because the rejected attempt of a serial order does not add that row. A copy that finds an amount used up is such an attempt,
-     * whatever its response says.
+     * row of two rivals or copies, unless a repetition adds it too. The service otherwise intends to add that row only once, whatever its response says.
      */
     private boolean isLog(String table) {
         return roles.logs.contains(table)
                 && circumstances.event() != Event.RACE_OF_RIVALS
-                && !(circumstances.event() == Event.RACE_OF_COPIES && roles.usesUpAmount())
+                && !(circumstances.event() == Event.RACE_OF_COPIES && !roles.isRepeatedIn(table))
                 && (roles.attemptLogs.contains(table)
                         || !circumstances.event().hasFault()
                         || !circumstances.usual().isWrittenFirst(table));

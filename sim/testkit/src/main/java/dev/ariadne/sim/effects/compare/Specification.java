@@ -148,6 +148,20 @@ public final class Specification {
                 .anyMatch(twice -> !twice.all().equals(after(step, 1).all()));
     }
 
+    /** Returns whether a request leaves the data as it is in every order. */
+    boolean neverChangesData(int step) {
+        return learned.trials.stream()
+                .filter(trial -> trial.order.contains(step))
+                .allMatch(trial -> {
+                    List<Effect> without = effectsOf(
+                            trial.order.stream().filter(other -> other != step).toList());
+                    return without.isEmpty()
+                            || without.stream()
+                                    .anyMatch(each ->
+                                            each.all().equals(effectOf(trial).all()));
+                });
+    }
+
     /** Returns whether any request writes a table without faults. Only error handlers write the other tables. */
     boolean writes(String table) {
         return writtenTables.contains(table);

@@ -81,27 +81,9 @@ final class TableRoles {
         return Objects.requireNonNull(start.get(name));
     }
 
-    /**
-     * Returns whether a request changes an amount, and its repetition changes nothing but logs of attempts. A request that only sets a number is like
-     * that too, so a row does not count if a history receives its copy.
-     */
-    boolean usesUpAmount() {
-        return attemptLogs.containsAll(repetition.tables())
-                && samples.stream()
-                        .map(sample -> sample.map(mask))
-                        .anyMatch(sample -> changed.stream()
-                                .flatMap(table -> updatesIn(sample, table).stream())
-                                .filter(this::changesAmount)
-                                .anyMatch(update -> sample.rows().noneMatch(row -> isCopyOf(row, update.after))));
-    }
-
-    private boolean changesAmount(Update update) {
-        String table = update.after.table();
-        return update.before.differences(update.after).stream()
-                .anyMatch(name -> !versions.contains(new Column(table, name))
-                        && !isReference(tableOf(table), name)
-                        && StoredRow.IS_NUMBER.test(update.before.wholeValueOf(name))
-                        && StoredRow.IS_NUMBER.test(update.after.wholeValueOf(name)));
+    /** Returns whether a request changes a table again when it is sent a second time. */
+    boolean isRepeatedIn(String table) {
+        return repetition.tables().contains(table);
     }
 
     private static Stream<Column> columnsOf(Counts rows) {

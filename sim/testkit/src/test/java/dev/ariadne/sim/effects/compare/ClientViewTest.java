@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientViewTest {
     private static final int CREATE = 0;
@@ -301,6 +303,47 @@ class ClientViewTest {
                     load.get(0).tail.get(1).body = load.get(0).tail.get(0).body;
                 })
                 .assertSilent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, 0", "true, false, 0", "25, 0, 1", "1, null, 1", "1, 2, 1"})
+    void racing_copy_may_report_that_it_has_changed_nothing(String usual, String ofLoser, int failures) {
+        Checked checked = check(
+                documents -> documents.app.handlers.set(RENAME, operation -> {
+                    int status = documents.rename(operation);
+                    documents.app.body = status == 200 ? "{\"changed\": " + usual + "}" : "{\"error\": 1}";
+                    return 200;
+                }),
+                (documents, load) -> {
+                    addTwoRenames(documents, load);
+                    load.get(0).tail.get(1).body = "{\"changed\": " + ofLoser + "}";
+                });
+
+        assertThat(checked.failures()).hasSize(failures);
+        assertThat(checked.result.gaps()).hasSize(1 - failures);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void post_that_only_reads_may_show_a_passing_state_only_in_a_race(boolean isRace, int failures) {
+        Checked checked = check(
+                documents -> {
+                    documents.app.reads.clear();
+                    documents.app.independent.add(SHOW);
+                },
+                (documents, load) -> {
+                    Operation operation = documents.created();
+                    operation.isRace = isRace;
+                    documents.app.send(operation, List.of(RENAME));
+                    if (!isRace) {
+                        operation.extendPrefix();
+                    }
+                    documents.app.send(operation, List.of(SHOW));
+                    operation.tail.get(operation.tail.size() - 1).body = "{\"title\": \"half\"}";
+                    load.add(operation);
+                });
+
+        assertThat(checked.failures()).hasSize(failures);
     }
 
     @Test

@@ -49,6 +49,9 @@ final class FakeService implements Service {
     /** The steps that are GET requests, and the body of the current response. */
     final List<Integer> reads = new ArrayList<>();
 
+    /** The writes that need only the first request. Any other write needs all earlier requests. */
+    final List<Integer> independent = new ArrayList<>();
+
     String body = "";
     String headers = "";
 
@@ -101,7 +104,8 @@ final class FakeService implements Service {
         List<Request> requests = Orders.upTo(handlers.size()).stream()
                 .map(step -> reads.contains(step)
                         ? new Request("GET /" + step, false, Set.of())
-                        : new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step))))
+                        : new Request(
+                                "POST /" + step, true, Set.copyOf(Orders.upTo(independent.contains(step) ? 1 : step))))
                 .toList();
         DataStore store = () -> tables.keySet().stream()
                 .filter(name -> !name.equals("topic"))

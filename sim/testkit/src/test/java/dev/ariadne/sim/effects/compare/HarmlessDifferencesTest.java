@@ -143,11 +143,20 @@ class HarmlessDifferencesTest {
         Service log = new Service(UPDATE_AND_INSERT, "1,open|", "1,paid|k,payment", "1,paid|k,payment");
         Service ledger = new Service(UPDATE_AND_INSERT, "1,open|", "1,paid|k,25", "1,paid|k,25");
 
-        assertThat(log.excuses(Event.RACE_OF_COPIES, "1,paid|k,payment l,payment"))
+        assertThat(log.excuses(Event.RACE_OF_IDEMPOTENT_COPIES, "1,paid|k,payment l,payment"))
                 .isTrue();
         assertThat(log.excuses(Event.FAILURE, "1,paid|")).isFalse();
         assertThat(log.excuses(Event.IGNORED_FAILURE, "1,paid|")).isTrue();
-        assertThat(ledger.excuses(Event.RACE_OF_COPIES, "1,paid|k,25 l,25")).isFalse();
+        assertThat(ledger.excuses(Event.RACE_OF_IDEMPOTENT_COPIES, "1,paid|k,25 l,25"))
+                .isFalse();
+    }
+
+    @Test
+    void second_row_of_two_copies_is_wrong_if_a_repetition_adds_none() {
+        Service shipments = new Service(UPDATE_AND_INSERT, "1,open|", "1,sent|k,parcel", "1,sent|k,parcel");
+
+        assertThat(shipments.excuses(Event.RACE_OF_COPIES, "1,sent|k,parcel l,parcel"))
+                .isFalse();
     }
 
     @Test
@@ -176,7 +185,7 @@ class HarmlessDifferencesTest {
         Statements statements = new Statements(List.of("insert into y values (?)", sql), List.of());
 
         assertThat(new Service(statements, "1,open|", "1,paid|k,gold", "1,paid|k,gold")
-                        .excuses(Event.RACE_OF_COPIES, "1,paid|k,gold l,gold"))
+                        .excuses(Event.RACE_OF_IDEMPOTENT_COPIES, "1,paid|k,gold l,gold"))
                 .isFalse();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.effects.learn.Learner;
 import dev.ariadne.sim.effects.rows.Disturbance;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,27 @@ class LearnedRolesTest {
                             app.restart();
                         }
                         app.insert("a", "name", id, "b", "INV-" + ++last[0]);
+                    });
+                }))
+                .hasSize(found);
+    }
+
+    /** A hit request rewrites a shared text. So does each later request that follows the given pause. */
+    @ParameterizedTest
+    @CsvSource({"60, 0", "0, 1", "100000, 1"})
+    void shared_text_may_change_if_it_also_does_so_only_after_a_pause(int pauseSeconds, int found) {
+        assertThat(differences(app -> {
+                    var session = app.insert("b", "v", "first");
+                    Duration[] last = {Duration.ZERO};
+                    boolean[] wasHit = {false};
+                    app.handle(id -> {
+                        app.insert("a", "name", id);
+                        wasHit[0] |= app.isHit;
+                        if (app.isHit
+                                || (wasHit[0] && app.elapsed().minus(last[0]).toSeconds() >= pauseSeconds)) {
+                            session.put("v", "text " + app.random.nextInt());
+                        }
+                        last[0] = app.elapsed();
                     });
                 }))
                 .hasSize(found);
