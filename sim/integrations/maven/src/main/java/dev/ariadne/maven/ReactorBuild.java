@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
@@ -66,6 +67,13 @@ final class ReactorBuild implements InvocationHandler {
     private static Path begin(MavenSession session) {
         try {
             ReactorBuild build = new ReactorBuild(session, Files.createTempDirectory("ariadne-build"));
+            List<Path> outputs = Stream.concat(
+                            Stream.of(build.top),
+                            session.getProjects().stream()
+                                    .map(each -> each.getBasedir().toPath()))
+                    .map(folder -> folder.resolve("target/sim"))
+                    .toList();
+            BuildReport.begin(build.top, outputs, build.options);
             session.getRequest().setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
                     ExecutionListener.class.getClassLoader(), new Class<?>[] {ExecutionListener.class}, build));
             return build.results;

@@ -209,8 +209,11 @@ final class Pair {
             oracle.learnSlowChanges();
             remaining = oracle.check(subject, late);
         }
-        String remark = "The rows are still wrong after " + Pace.RECOVERY.toMinutes()
-                + " minutes. The service has not been restarted.";
+        String remark = subject.isRace()
+                ? "The service's background work has not corrected the rows within " + Pace.RECOVERY.toMinutes()
+                        + " minutes."
+                : "The rows are still wrong after " + Pace.RECOVERY.toMinutes()
+                        + " minutes. The service has not been restarted.";
         return remaining.map(each -> withRemark(each, remark));
     }
 

@@ -114,7 +114,7 @@ public final class TracedConnection {
             result = call.proceed();
         } catch (Throwable e) {
             OptionalLong rows = step.writes() ? OptionalLong.of(0) : OptionalLong.empty();
-            tracer.after(step, new Tracer.Outcome(Tracer.nextNanos(), false, false, rows));
+            tracer.after(step, new Tracer.Outcome(Tracer.nextNanos(), false, false, rows, fails ? "" : e.toString()));
             throw e;
         }
         boolean countsRows = step.writes() && !CALL.matcher(step.sql()).lookingAt();
@@ -125,7 +125,7 @@ public final class TracedConnection {
         hasChanged &= !step.commits() && !releasesLocks;
         // A statement that has waited for a lock takes effect after the commit that has released that lock.
         long nanos = releasesLocks ? startNanos : Tracer.nextNanos();
-        if (tracer.after(step, new Tracer.Outcome(nanos, step.commits(), commitsChange, rows))) {
+        if (tracer.after(step, new Tracer.Outcome(nanos, step.commits(), commitsChange, rows, ""))) {
             throw connectionReset();
         }
         return result;

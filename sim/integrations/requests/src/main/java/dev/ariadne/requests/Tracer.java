@@ -19,11 +19,12 @@ interface Tracer {
      *
      * @param commits is false if the step has failed
      * @param commitsChange whether the step has committed a transaction that may have changed a row
+     * @param error the exception that the driver has thrown, or an empty string
      */
-    record Outcome(long nanos, boolean commits, boolean commitsChange, OptionalLong changedRows) {
+    record Outcome(long nanos, boolean commits, boolean commitsChange, OptionalLong changedRows, String error) {
         Statement of(Step step, Fault fault, boolean inBackground, boolean keepsStack) {
             List<StackTraceElement> stack = keepsStack ? List.of(new Throwable().getStackTrace()) : List.of();
-            return new Statement(nanos, step.sql, step.writes, commits, fault, changedRows, inBackground, stack);
+            return new Statement(nanos, step.sql, step.writes, commits, fault, changedRows, error, inBackground, stack);
         }
     }
 

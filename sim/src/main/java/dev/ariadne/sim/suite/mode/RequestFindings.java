@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite.mode;
 
+import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.suite.mode.ExploringRun.Sighting;
@@ -15,6 +16,7 @@ import dev.ariadne.sim.suite.run.Setup;
 import dev.ariadne.sim.suite.run.SuiteSettings;
 import dev.ariadne.sim.suite.run.TestFailure;
 import dev.ariadne.sim.suite.summary.FindingKind;
+import dev.ariadne.sim.suite.summary.SuiteFinding;
 import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.text.Secrets;
@@ -151,12 +153,10 @@ final class RequestFindings {
                     .map(each -> "Probably the same bug (" + each.anomaly().id() + "): "
                             + each.anomaly().description())
                     .toList();
-            examination
-                    .of(shown.test())
-                    .outcome
-                    .failures
-                    .add(new TestFailure(
-                            shown.describe(shown.savePlan(), remarks).withId(idOf(shown.confirmed()))));
+            SuiteFinding finding = shown.describe(shown.savePlan(), remarks).withId(idOf(shown.confirmed()));
+            // A build tool prints this failure twice, and the summary has the whole report.
+            SimFailure failure = new SimFailure(finding.briefLines(), null);
+            examination.of(shown.test()).outcome.failures.add(new TestFailure(finding, failure, null));
         }
     }
 }

@@ -38,6 +38,7 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
      * @param nanos the time of the machine's monotonic clock at which it has taken effect
      * @param commits whether it makes a write durable
      * @param changedRows is empty unless the driver has returned that number
+     * @param error the exception of a statement that the database has rejected, or an empty string
      * @param inBackground whether it runs on another thread than the request, such as that of a listener
      */
     public record Statement(
@@ -47,6 +48,7 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
             boolean commits,
             Fault fault,
             OptionalLong changedRows,
+            String error,
             boolean inBackground,
             List<StackTraceElement> stack) {
         /** Returns whether the experiment has made it throw an exception. */
@@ -56,7 +58,7 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
 
         /** Returns whether it may have changed a row. */
         public boolean hasEffect() {
-            return writes && fault != Fault.RESET && changedRows.orElse(1) > 0;
+            return writes && fault != Fault.RESET && error.isEmpty() && changedRows.orElse(1) > 0;
         }
     }
 

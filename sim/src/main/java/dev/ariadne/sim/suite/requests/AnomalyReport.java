@@ -149,7 +149,11 @@ public final class AnomalyReport {
 
     private static String cellOf(Statement statement) {
         List<String> lines = new ArrayList<>(List.of(sqlOf(statement)));
-        statement.changedRows().ifPresent(rows -> lines.add("changes " + Quantities.count(rows, "row")));
+        if (!statement.error().isEmpty()) {
+            lines.add("THROWS " + oneLine(statement.error()));
+        } else if (statement.fault() != Anomaly.Fault.RESET) {
+            statement.changedRows().ifPresent(rows -> lines.add("changes " + Quantities.count(rows, "row")));
+        }
         if (statement.inBackground()) {
             lines.add("on another thread");
         }
@@ -190,6 +194,7 @@ public final class AnomalyReport {
     private boolean isSuspect(Statement statement) {
         return statement.commits()
                 || statement.sql().equals("rollback")
+                || !statement.error().isEmpty()
                 || (statement.writes() && !statement.hasEffect())
                 || mentionsAny(statement, anomaly.tables());
     }

@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite.requests;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
 import dev.ariadne.sim.text.SqlTables;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,12 +22,19 @@ public record Conflict(Kind kind, String table, Statement first, Statement secon
 
     /** @param wrongTables decide among several candidates */
     static Optional<Conflict> between(List<Statement> a, List<Statement> b, List<String> wrongTables) {
-        List<Conflict> all = new ArrayList<>(staleIn(a, b));
-        all.addAll(staleIn(b, a));
+        List<Conflict> all = new ArrayList<>(staleIn(a, b, wrongTables));
+        all.addAll(staleIn(b, a, wrongTables));
         List<Conflict> best = prefer(
                 prefer(all, each -> each.kind == Kind.STALE_WRITE),
                 each -> wrongTables.stream().anyMatch(table -> SqlTables.isSame(table, each.table)));
-        return best.stream().map(Conflict::table).distinct().count() == 1 ? Optional.of(best.get(0)) : Optional.empty();
+        return best.stream().map(Conflict::table).distinct().count() == 1
+                ? Optional.of(prefer(best, Conflict::concernsOldRows).get(0))
+                : Optional.empty();
+    }
+
+    /** Two inserts often only follow the updates that should have excluded each other. */
+    private boolean concernsOldRows() {
+        return !SqlTables.insertsInto(first.sql(), table) && !SqlTables.insertsInto(second.sql(), table);
     }
 
     private static List<Conflict> prefer(List<Conflict> all, Predicate<Conflict> condition) {
@@ -34,7 +42,13 @@ public record Conflict(Kind kind, String table, Statement first, Statement secon
     }
 
     /** Returns a conflict for each committed write of the other request that a request's query has missed. */
-    private static List<Conflict> staleIn(List<Statement> own, List<Statement> others) {
+    private static List<Conflict> staleIn(List<Statement> own, List<Statement> others, List<String> wrongTables) {
+        // A query cannot have caused a wrong row that its request had already written.
+        long lastWrongWrite = own.stream()
+                .filter(each -> wrongTables.stream().anyMatch(table -> SqlTables.writes(each.sql(), table)))
+                .mapToLong(Statement::nanos)
+                .max()
+                .orElse(Long.MAX_VALUE);
         List<Conflict> conflicts = new ArrayList<>();
         for (Statement write : others) {
             String table = SqlTables.writtenBy(write.sql()).orElse(null);
@@ -43,7 +57,7 @@ public record Conflict(Kind kind, String table, Statement first, Statement secon
                 continue;
             }
             Statement read = own.stream()
-                    .filter(each -> !each.writes() && each.nanos() < commit.nanos())
+                    .filter(each -> !each.writes() && each.nanos() < Math.min(commit.nanos(), lastWrongWrite))
                     .filter(each -> SqlTables.mentions(each.sql(), table))
                     .reduce((earlier, later) -> later)
                     .orElse(null);
@@ -55,7 +69,7 @@ public record Conflict(Kind kind, String table, Statement first, Statement secon
                     .toList();
             Optional<Statement> stale = later.stream()
                     .filter(each -> each.nanos() > write.nanos() && SqlTables.writes(each.sql(), table))
-                    .findFirst();
+                    .min(Comparator.comparing(each -> !each.sql().equals(write.sql())));
             if (stale.isPresent()) {
                 conflicts.add(new Conflict(Kind.STALE_WRITE, table, write, stale.get()));
             } else if (later.stream()

@@ -7,7 +7,9 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -46,6 +48,21 @@ public record BuildReport(String text, boolean hasFailures, String lack) {
         output.write("summary.html", SummaryPage.of(summary, folder));
         output.write("summary.json", SummaryJson.of(summary));
         return output.pathOf("summary.html");
+    }
+
+    /**
+     * Deletes the summaries of the previous build, so that a build that is stopped does not seem to have its results.
+     *
+     * @param outputs the folders of the summaries of the build and of its modules
+     */
+    public static void begin(Path top, List<Path> outputs, Options options) throws IOException {
+        List<Path> folders = new ArrayList<>(outputs);
+        options.get(SimOption.RESULTS).ifPresent(folder -> folders.add(top.resolve(folder)));
+        for (Path folder : options.isReplay() ? List.<Path>of() : folders) {
+            for (String file : List.of("summary.txt", "summary.html", "summary.json")) {
+                Files.deleteIfExists(folder.resolve(file));
+            }
+        }
     }
 
     /** Reports on a build whose test JVMs have saved their results in a temporary folder, and deletes that folder. */

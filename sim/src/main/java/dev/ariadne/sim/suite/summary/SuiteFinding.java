@@ -90,7 +90,16 @@ public record SuiteFinding(
 
     /** Returns the headline, followed by the indented report. */
     public List<String> lines() {
-        List<String> lines = new ArrayList<>(details);
+        return linesWith(details);
+    }
+
+    /** Like {@link #lines}, with only the first paragraph of the details. */
+    public List<String> briefLines() {
+        return linesWith(details.stream().takeWhile(line -> !line.isEmpty()).toList());
+    }
+
+    private List<String> linesWith(List<String> shown) {
+        List<String> lines = new ArrayList<>(shown);
         lines.add(origin());
         commands().forEach((label, command) -> lines.add(label + ": " + command));
         lines.replaceAll(line -> line.isEmpty() ? line : "  " + line);

@@ -25,6 +25,7 @@ class AnomalyReportTest {
                 sql.equals("commit"),
                 Anomaly.Fault.NONE,
                 changedRows,
+                /* error= */ "",
                 /* inBackground= */ false,
                 List.of(new StackTraceElement("shop.Notes", "remove", "Notes.java", request.size() + 1))));
     }

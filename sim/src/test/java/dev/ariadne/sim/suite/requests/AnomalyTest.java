@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AnomalyTest {
     private static Anomaly anomaly(Subject subject, String table) {
         WrongData.Parts parts = new WrongData.Parts(List.of(), List.of(), List.of());
-        WrongData data = new WrongData("", List.of(), List.of(), List.of(), List.of(), 0, parts);
+        WrongData data = new WrongData("", List.of(table), List.of(), List.of(), List.of(), 0, parts);
         Difference difference = new Difference(0, table, Evidence.of(Evidence.Kind.TABLE, table), data);
         return new Anomaly(subject, new Mismatch(difference, List.of(), null, List.of()), List.of(), List.of());
     }
@@ -60,6 +60,7 @@ class AnomalyTest {
                 /* commits= */ false,
                 Anomaly.Fault.RESET,
                 OptionalLong.empty(),
+                /* error= */ "",
                 /* inBackground= */ false,
                 List.of());
         return new Anomaly(
@@ -95,6 +96,7 @@ class AnomalyTest {
                             commits,
                             Anomaly.Fault.NONE,
                             OptionalLong.empty(),
+                            /* error= */ "",
                             /* inBackground= */ false,
                             List.of()));
         }
@@ -138,6 +140,42 @@ class AnomalyTest {
 
         assertThat(conflict.kind()).isEqualTo(Conflict.Kind.STALE_READ);
         assertThat(conflict.second().sql()).isEqualTo("delete from course");
+    }
+
+    @Test
+    void conflict_of_two_updates_precedes_that_of_two_inserts() {
+        String revoke = "update token set revoked = true";
+        String issue = "insert into token values (?)";
+        Anomaly twice = race(
+                "POST /refresh",
+                "token",
+                "A select * from token",
+                "B " + issue,
+                "B " + revoke,
+                "B commit",
+                "A " + issue,
+                "A " + revoke,
+                "A commit");
+
+        assertThat(twice.conflict())
+                .get()
+                .matches(found -> found.first().sql().equals(revoke)
+                        && found.second().sql().equals(revoke));
+    }
+
+    @Test
+    void query_after_the_wrong_write_is_not_a_conflict() {
+        assertThat(race(
+                                "POST /b",
+                                "topic",
+                                "A insert into topic values (1)",
+                                "A select * from member",
+                                "B update member set a = 1",
+                                "B commit",
+                                "A insert into log values (1)",
+                                "A commit")
+                        .conflict())
+                .isEmpty();
     }
 
     @Test

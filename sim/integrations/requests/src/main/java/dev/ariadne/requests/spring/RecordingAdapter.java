@@ -29,6 +29,7 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
+import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
 
 /**
  * The hook for Spring MVC. Each dispatcher of a context uses the context's first suitable adapter, so this one sees the requests of MockMvc and of a
@@ -111,6 +112,10 @@ final class RecordingAdapter implements HandlerAdapter, Ordered {
             throws Exception {
         HandlerAdapter adapter = adapterFor(handler).orElseThrow();
         if (!claim(request)) {
+            return adapter.handle(request, response, handler);
+        }
+        if (handler instanceof ResourceHttpRequestHandler) { // it receives every path that no controller has
+            recorder.skip(Call.WITHOUT_HANDLER, Call.Obstacle.NO_HANDLER);
             return adapter.handle(request, response, handler);
         }
         String endpoint = endpoints.nameOf(request, handler);
