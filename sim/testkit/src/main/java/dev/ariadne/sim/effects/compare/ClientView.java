@@ -18,6 +18,7 @@ import dev.ariadne.sim.effects.rows.Service;
 import dev.ariadne.sim.effects.rows.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -333,8 +334,23 @@ final class ClientView {
                     + " after a write without an acknowledgement, because its client may lack a cookie");
             return Optional.empty();
         }
+        if (withThatResult.isEmpty() && Responses.isSuccess(attempt) && mayReadSecondEntity(operation, step, matches)) {
+            gaps.add("the result of " + responses.nameOf(step) + " for an entity that a repeated request has created");
+            return Optional.empty();
+        }
         Kind kind = classifyRead(operation, matches.get(0), withThatResult);
         return Optional.of(ClientMismatch.closest(kind, operation, step, permitted, actual));
+    }
+
+    /**
+     * A trial reads the entity of a request's first copy. A client that has missed that response reads the entity of its retry, which may differ, as
+     * RealWorld's second article does in its slug.
+     */
+    private boolean mayReadSecondEntity(Operation operation, int read, List<Trial> matches) {
+        return specification.settings.requests().get(read).needs().stream()
+                .anyMatch(step -> specification.accumulates(step)
+                        && operation.copiesOf(step).stream().limit(1).anyMatch(first -> !first.isAcknowledged())
+                        && matches.stream().allMatch(trial -> Collections.frequency(trial.order, step) > 1));
     }
 
     /** A read is stale if only orders with other rows have its result. */

@@ -346,6 +346,30 @@ class ClientViewTest {
         assertThat(checked.failures()).hasSize(failures);
     }
 
+    @ParameterizedTest
+    @CsvSource({"FAILED, 0", "ACKNOWLEDGED, 1"})
+    void client_may_read_the_entity_of_its_retry_if_it_has_missed_the_first_response(
+            Operation.Outcome first, int failures) {
+        Checked checked = check(
+                documents -> {
+                    documents.app.independent.add(SHOW);
+                    documents.app.handlers.set(CREATE, operation -> {
+                        documents.rows.putIfAbsent(
+                                operation.id, documents.app.insert("document", "owner", operation.id, "title", "old"));
+                        return 200;
+                    });
+                },
+                (documents, load) -> {
+                    Operation operation = documents.app.newOperation();
+                    documents.app.send(operation, List.of(CREATE, CREATE));
+                    operation.tail.get(0).outcome = first;
+                    documents.cache.put(operation.id, "second");
+                    load.add(operation);
+                });
+
+        assertThat(checked.failures()).hasSize(failures);
+    }
+
     @Test
     void response_that_no_order_with_these_rows_has_fails() {
         Checked checked = check((documents, load) -> {

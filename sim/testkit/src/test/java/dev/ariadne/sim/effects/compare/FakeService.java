@@ -49,7 +49,7 @@ final class FakeService implements Service {
     /** The steps that are GET requests, and the body of the current response. */
     final List<Integer> reads = new ArrayList<>();
 
-    /** The writes that need only the first request. Any other write needs all earlier requests. */
+    /** The steps that need only the first request. Any other write needs all earlier requests, and any other read needs none. */
     final List<Integer> independent = new ArrayList<>();
 
     String body = "";
@@ -103,7 +103,7 @@ final class FakeService implements Service {
     Settings settings() {
         List<Request> requests = Orders.upTo(handlers.size()).stream()
                 .map(step -> reads.contains(step)
-                        ? new Request("GET /" + step, false, Set.of())
+                        ? new Request("GET /" + step, false, independent.contains(step) ? Set.of(0) : Set.of())
                         : new Request(
                                 "POST /" + step, true, Set.copyOf(Orders.upTo(independent.contains(step) ? 1 : step))))
                 .toList();
