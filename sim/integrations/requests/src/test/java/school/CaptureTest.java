@@ -99,6 +99,11 @@ class CaptureTest {
         }
 
         @Test
+        void postsToStaticResource() throws Exception {
+            mvc.perform(post("/files/logo.png")).andExpect(status().is4xxClientError());
+        }
+
+        @Test
         void claps() throws Exception {
             mvc.perform(post("/claps").content("clap")).andExpect(status().isOk());
         }
@@ -187,7 +192,8 @@ class CaptureTest {
                 .contains(
                         "POST /closed: An interceptor stops",
                         "POST /upload: Multipart",
-                        "Requests without a handler: The dispatcher rejects");
+                        "Requests without a handler: The dispatcher rejects")
+                .doesNotContain("POST /files");
     }
 
     @Test

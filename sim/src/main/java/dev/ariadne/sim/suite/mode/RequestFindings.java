@@ -154,8 +154,10 @@ final class RequestFindings {
                             + each.anomaly().description())
                     .toList();
             SuiteFinding finding = shown.describe(shown.savePlan(), remarks).withId(idOf(shown.confirmed()));
-            // A build tool prints this failure twice, and the summary has the whole report.
-            SimFailure failure = new SimFailure(finding.briefLines(), null);
+            // A build tool prints this failure twice, and the summary has the whole report. Without a conflict, only
+            // the table shows the cause.
+            SimFailure failure = new SimFailure(
+                    shown.anomaly().conflict().isPresent() ? finding.briefLines() : finding.lines(), null);
             examination.of(shown.test()).outcome.failures.add(new TestFailure(finding, failure, null));
         }
     }

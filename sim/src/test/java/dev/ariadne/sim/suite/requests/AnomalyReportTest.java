@@ -43,12 +43,7 @@ class AnomalyReportTest {
         add(request, "commit", OptionalLong.empty());
     }
 
-    @Test
-    void shortened_report_marks_the_conflict_on_another_table_than_the_wrong_value() {
-        read(a);
-        read(b);
-        write(b, 1);
-        write(a, 0);
+    private AnomalyReport report() {
         WrongData.Parts parts = new WrongData.Parts(List.of(), List.of(), List.of());
         WrongData data = new WrongData("The rows.", List.of("fridge"), List.of(), List.of(), List.of(), 0, parts);
         Difference difference = new Difference(0, "fridge", Evidence.of(Evidence.Kind.TABLE, "fridge"), data);
@@ -60,7 +55,34 @@ class AnomalyReportTest {
                         new Participant("DELETE /note", "returns 200", b)),
                 List.of());
 
-        AnomalyReport report = new AnomalyReport(anomaly, any -> true, List.of());
+        return new AnomalyReport(anomaly, any -> true, List.of());
+    }
+
+    @Test
+    void statement_that_the_database_rejects_shows_its_exception() {
+        a.add(new Statement(
+                0,
+                "insert into note values (1)",
+                /* writes= */ true,
+                /* commits= */ false,
+                Anomaly.Fault.NONE,
+                OptionalLong.of(0),
+                "SQLException: duplicate key",
+                /* inBackground= */ false,
+                List.of()));
+
+        assertThat(String.join("\n", report().lines()))
+                .contains("THROWS SQLException: duplicate key")
+                .doesNotContain("changes 0 rows");
+    }
+
+    @Test
+    void shortened_report_marks_the_conflict_on_another_table_than_the_wrong_value() {
+        read(a);
+        read(b);
+        write(b, 1);
+        write(a, 0);
+        AnomalyReport report = report();
 
         assertThat(String.join("\n", report.lines())).isEqualTo("""
                 A: DELETE /note returns 200

@@ -11,6 +11,7 @@ import dev.ariadne.sim.suite.summary.JvmResults.Search;
 import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,12 +22,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BuildReportTest {
     private static final Endpoint.Request RACED = new Endpoint.Request("a.ATest#x", 1, true, "");
 
     @TempDir
     Path top;
+
+    @ParameterizedTest
+    @CsvSource({"sim.cpu, false", "sim.plan, true"})
+    void new_build_deletes_the_previous_summary_unless_it_is_a_replay(
+            String option, boolean remains, @TempDir Path folder) throws IOException {
+        Path summary = Files.writeString(folder.resolve("summary.json"), "{}");
+
+        BuildReport.begin(
+                folder, List.of(folder), new Options(name -> Optional.of("1m").filter(any -> name.equals(option))));
+
+        assertThat(Files.exists(summary)).isEqualTo(remains);
+    }
 
     @Test
     void modules_and_forks_get_one_list_of_findings() throws IOException {
