@@ -14,7 +14,7 @@ jobs:
       matrix:
         # Each part has its own job, because all parts together take longer than a job may run.
         jdk: [25]
-        part: [findings, plans, systems, causes, bugs, tests, scripts, platforms]
+        part: [findings, plans, systems, causes, bugs, growth, tests, scripts, platforms]
         include:
           # The archives and the release are built and must run on the oldest supported JDK.
           - jdk: 17

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.lab.bench;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.bench.SimBench.Measured;
@@ -8,6 +9,7 @@ import dev.ariadne.scenarios.run.RunReport;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,14 +42,19 @@ import picocli.CommandLine.Parameters;
                     + " histories for linearizability with each engine on one thread, and prints the median CPU time of"
                     + " each check, excluding parsing. A '-' means that the engine does not support the history.",
             "",
-            "Exit codes: 0 measured, 1 a run found a violation or an engine gave a wrong verdict, 2 usage" + " error.",
+            "growth: times each feature of the simulator and the checker at its usual size and at ten times that size."
+                    + " A cost may grow at most " + GrowthTable.GROWTH_MAX + " times.",
+            "",
+            "Exit codes: 0 measured, 1 a run found a violation, an engine gave a wrong verdict or a cost grew too fast,"
+                    + " 2 usage error.",
             ""
         })
 public final class BenchCommand extends BaseCommand implements Callable<Integer> {
     enum What {
         sim,
         machines,
-        checker
+        checker,
+        growth
     }
 
     private static final int QUICK_LENGTH = 10_000;
@@ -60,7 +67,7 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
             arity = "0..1",
             paramLabel = "WHAT",
             description =
-                    "Benchmark to run: sim, machines or checker. 'bench store' and 'bench search' are separate commands.")
+                    "Benchmark to run: sim, machines, checker or growth. 'bench store' and 'bench search' are separate commands.")
     private @Nullable What what;
 
     @Option(
@@ -80,8 +87,7 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
             names = "--times",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Number of measurements for each combination of cluster size and run length (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Number of measurements for each row (default:" + " ${DEFAULT-VALUE}).")
     private int times;
 
     @Option(
@@ -118,13 +124,15 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
 
     @Override
     public Integer call() throws IOException {
-        Arguments.require(what != null, "name a benchmark: sim, machines, checker, search or store");
+        Arguments.require(what != null, "name a benchmark: sim, machines, checker, growth, search or store");
         if (what == What.checker) {
             return checker();
         }
         Arguments.require(times > 0, "--times must be at least 1, not " + times);
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
-        if (what == What.sim) {
+        if (what == What.growth) {
+            return growth();
+        } else if (what == What.sim) {
             sim();
         }
         machines();
@@ -147,6 +155,13 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
         }
         table.printSynthetic(quick ? QUICK_LENGTH : Integer.MAX_VALUE);
         return table.contradicted() ? 1 : 0;
+    }
+
+    private int growth() {
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        List<String> tooFast = new GrowthTable(out(), system::getProcessCpuTime).print(GrowthFeatures.all(), times);
+        tooFast.forEach(name -> err().println("the cost grows faster than the number of " + name));
+        return tooFast.isEmpty() ? 0 : 1;
     }
 
     private void machines() {
