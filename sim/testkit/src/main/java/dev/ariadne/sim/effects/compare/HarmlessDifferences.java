@@ -66,7 +66,7 @@ final class HarmlessDifferences {
 
     /**
      * A new entity without amounts resembles an entry of a log. After a fault, the first write of a request is usually such an entity. So is the extra
-     * row of two rivals or copies, unless a repetition adds it too. The service otherwise intends to add that row only once, whatever its response says.
+     * row of two rivals or copies, unless a repetition adds it too. The service otherwise intends to add that row only once, regardless of its response.
      */
     private boolean isLog(String table) {
         return roles.logs.contains(table)
