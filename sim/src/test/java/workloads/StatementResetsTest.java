@@ -14,6 +14,7 @@ import dev.ariadne.sim.workload.HttpScript;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -55,7 +56,7 @@ class StatementResetsTest {
 
         private static void handle(HttpExchange exchange, boolean ignoresError) throws IOException {
             int status = 204;
-            try (Socket socket = new Socket("db", 5000)) {
+            try (Socket socket = new Socket(InetAddress.getAllByName("db")[0], 5000)) {
                 DataOutputStream out = new DataOutputStream(socket.getOutputStream());
                 DataInputStream in = new DataInputStream(socket.getInputStream());
                 out.writeUTF(exchange.getRequestURI().getPath());
