@@ -130,7 +130,10 @@ final class Computation {
         }
     }
 
-    /** Only a run with stale reads can see what the callbacks do. In any other run, a flag loop merely counts as less work. */
+    /**
+     * Counts the iterations of a loop with callbacks. A run with stale reads first checks that no callback ends the loop. Other runs cannot observe the
+     * callbacks, so they skip no time, and only exclude the iterations from the counted work.
+     */
     void afterIterationsWithCallbacks(int count, long total) {
         ThreadMemory memory = thread.memory;
         boolean isFlagLoop = memory == null

@@ -48,7 +48,8 @@ public final class Callees {
     /**
      * Returns a reader for which each callback stands for the methods that a running loop has called.
      *
-     * @param ofCondition the methods through which the loop's condition has read its flag. If there are none, a callback in the condition is not a getter.
+     * @param ofCondition the methods that the loop's condition has called. If the list is empty, the analysis assumes that a callback in the
+     *     condition can end the loop.
      */
     public Callees withCallbacks(List<Call> ofCondition, List<Call> ofLoop) {
         return new Callees(methods, ofCondition.isEmpty() ? List.of(UNSEEN) : ofCondition, ofLoop);

@@ -67,11 +67,13 @@ final class HarmlessDifferences {
     /**
      * A new entity without amounts resembles an entry of a log. After a fault, the first write of a request is usually such an entity. So is the extra
      * row of two rivals or copies, unless a repetition adds it too. The service otherwise intends to add that row only once, regardless of its response.
+     * If the request uses up an amount, even a record of each attempt shows a second grant.
      */
     private boolean isLog(String table) {
         return roles.logs.contains(table)
                 && circumstances.event() != Event.RACE_OF_RIVALS
-                && !(circumstances.event() == Event.RACE_OF_COPIES && !roles.isRepeatedIn(table))
+                && !(circumstances.event() == Event.RACE_OF_COPIES
+                        && (!roles.isRepeatedIn(table) || roles.usesUpAmount()))
                 && (roles.attemptLogs.contains(table)
                         || !circumstances.event().hasFault()
                         || !circumstances.usual().isWrittenFirst(table));

@@ -86,6 +86,29 @@ final class TableRoles {
         return repetition.tables().contains(table);
     }
 
+    /**
+     * Returns whether a request changes an amount, and its repetition changes nothing but logs of attempts. A request that only sets a number is like
+     * that too, so a row does not count if a history receives its copy.
+     */
+    boolean usesUpAmount() {
+        return attemptLogs.containsAll(repetition.tables())
+                && samples.stream()
+                        .map(sample -> sample.map(mask))
+                        .anyMatch(sample -> changed.stream()
+                                .flatMap(table -> updatesIn(sample, table).stream())
+                                .filter(this::changesAmount)
+                                .anyMatch(update -> sample.rows().noneMatch(row -> isCopyOf(row, update.after))));
+    }
+
+    private boolean changesAmount(Update update) {
+        String table = update.after.table();
+        return update.before.differences(update.after).stream()
+                .anyMatch(name -> !versions.contains(new Column(table, name))
+                        && !isReference(tableOf(table), name)
+                        && StoredRow.IS_NUMBER.test(update.before.wholeValueOf(name))
+                        && StoredRow.IS_NUMBER.test(update.after.wholeValueOf(name)));
+    }
+
     private static Stream<Column> columnsOf(Counts rows) {
         return rows.rows().flatMap(row -> row.cells().keySet().stream().map(name -> new Column(row.table(), name)));
     }

@@ -160,6 +160,19 @@ class HarmlessDifferencesTest {
     }
 
     @Test
+    void second_grant_of_the_last_item_is_wrong_even_if_each_attempt_is_recorded() {
+        Service claims = new Service(
+                UPDATE_AND_INSERT,
+                "1,1|",
+                "1,0|k,granted",
+                "1,0|k,granted l,denied",
+                "1,0|k,granted l,denied m,denied");
+
+        assertThat(claims.excuses(Event.RACE_OF_COPIES, "1,0|k,granted l,granted"))
+                .isFalse();
+    }
+
+    @Test
     void second_booking_of_the_last_seat_is_not_an_entry_of_a_log() {
         Service seats = new Service(UPDATE_AND_INSERT, "1,1|", "1,0|k,ada", "1,0|k,ada");
 
