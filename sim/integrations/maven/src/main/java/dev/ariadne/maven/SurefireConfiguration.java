@@ -93,6 +93,12 @@ final class SurefireConfiguration {
         set(dependency, "groupId", parts[0]);
         set(dependency, "artifactId", parts[1]);
         set(dependency, "version", parts[2]);
+        if (parts[0].equals("dev.ariadne")) {
+            // Ariadne uses only its relocated ASM. Surefire would warn of a conflict with the project's version.
+            Xpp3Dom exclusion = child(child(dependency, "exclusions"), "exclusion");
+            set(exclusion, "groupId", "org.ow2.asm");
+            set(exclusion, "artifactId", "asm");
+        }
         child(configuration, "additionalClasspathDependencies").addChild(dependency);
     }
 

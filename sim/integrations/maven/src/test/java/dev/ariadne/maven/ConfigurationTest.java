@@ -86,6 +86,14 @@ class ConfigurationTest {
     }
 
     @Test
+    void simulator_adds_no_second_asm_to_the_class_path() throws Exception {
+        Xpp3Dom simulator =
+                configured("").getChild("additionalClasspathDependencies").getChild(0);
+
+        assertThat(simulator.toString()).contains("ariadne-sim", "<exclusion>", "org.ow2.asm");
+    }
+
+    @Test
     void list_of_included_engines_gets_ariadne() throws Exception {
         assertThat(configured("<includeJUnit5Engines><e>jqwik</e></includeJUnit5Engines>")
                         .getChild("includeJUnit5Engines")
