@@ -35,7 +35,7 @@ final class PendingReads {
 
     /** Returns a context that identifies the read among all reads of all nodes. */
     Bytes context(long read) {
-        return Bytes.wrap(new ByteWriter().int64(life).int64(read).toByteArray());
+        return Bytes.wrap(new ByteWriter(2 * Long.BYTES).int64(life).int64(read).toByteArray());
     }
 
     /** Records a read index from the leader. A response to a request from before a restart is dropped, and the result is then false. */

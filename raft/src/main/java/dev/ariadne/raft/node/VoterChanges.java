@@ -189,6 +189,9 @@ public final class VoterChanges<T> {
     }
 
     private static List<NodeId> withNewAddress(AddressBook before, AddressBook after) {
+        if (after.equals(before)) {
+            return List.of();
+        }
         List<NodeId> moved = new ArrayList<>();
         after.contacts().forEach((member, contact) -> {
             Contact known = before.get(member);

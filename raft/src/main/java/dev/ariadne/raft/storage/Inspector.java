@@ -3,7 +3,7 @@ package dev.ariadne.raft.storage;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import java.io.IOException;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Inspector {
+    private final ByteBuffer buffer = ByteBuffer.allocate(4_096);
+
     /** The result of the previous inspection; null if the next one must start from scratch. */
     private @Nullable LogReplay replay;
 
@@ -27,7 +29,7 @@ public final class Inspector {
         List<String> files = disk.list();
         LogReplay last = replay;
         replay = null; // the old replay is unusable if the following code throws
-        LogReplay next = last != null && last.goOn(disk, files) ? last : Recovered.replay(disk, files);
+        LogReplay next = last != null && last.goOn(disk, files, buffer) ? last : Recovered.replay(disk, files);
         Image image = Image.of(next, readNewest(disk, files, next.header().identity()));
         replay = next;
         return image;
@@ -39,9 +41,10 @@ public final class Inspector {
             return null;
         }
         EntryId newest = snapshots.get(snapshots.size() - 1);
-        byte[] bytes = WholeFile.read(disk, FileNames.snapshot(newest));
+        String name = FileNames.snapshot(newest);
         Snapshot known = snapshot;
-        if (known == null || !known.last().equals(newest) || !Arrays.equals(bytes, snapshotBytes)) {
+        if (known == null || !known.last().equals(newest) || !WholeFile.matches(disk, name, snapshotBytes, buffer)) {
+            byte[] bytes = WholeFile.read(disk, name);
             known = Recovered.readSnapshot(disk, newest, identity);
             snapshot = known;
             snapshotBytes = bytes;

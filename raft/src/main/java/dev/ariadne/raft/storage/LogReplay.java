@@ -60,16 +60,16 @@ final class LogReplay {
     /**
      * Reads the data that was appended since the previous read.
      *
+     * @param buffer temporary space for comparing files
      * @return false if anything else has changed, in which case this replay must be discarded
      */
-    boolean goOn(Disk disk, List<String> files) throws IOException {
+    boolean goOn(Disk disk, List<String> files, ByteBuffer buffer) throws IOException {
         List<Long> sequences = behindLastGap(FileNames.segments(files));
         if (torn != null || !beginWithSegments(sequences)) {
             return false;
         }
         for (int i = 0; i < closed.size(); i++) {
-            if (!Arrays.equals(
-                    closed.get(i), WholeFile.read(disk, segments.get(i).fileName()))) {
+            if (!WholeFile.matches(disk, segments.get(i).fileName(), closed.get(i), buffer)) {
                 return false;
             }
         }

@@ -3,6 +3,7 @@ package dev.ariadne.raft.storage;
 import dev.ariadne.raft.storage.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Reads and writes whole files. */
 final class WholeFile {
@@ -22,6 +23,19 @@ final class WholeFile {
                 throw new CorruptException(name, "has " + size + " bytes, of which " + bytes + " can be read");
             }
             return contents;
+        }
+    }
+
+    /** Returns whether a file has exactly the given contents. It reads them through a buffer, which saves an array for each call. */
+    static boolean matches(Disk disk, String name, byte[] expected, ByteBuffer buffer) throws IOException {
+        try (DiskFile file = disk.open(name)) {
+            boolean isEqual = file.size() == expected.length;
+            for (int at = 0; isEqual && at < expected.length; at += buffer.capacity()) {
+                int length = Math.min(buffer.capacity(), expected.length - at);
+                int read = WholeTransfer.read(file, at, buffer.clear().limit(length));
+                isEqual = Arrays.equals(buffer.array(), 0, read, expected, at, at + length);
+            }
+            return isEqual;
         }
     }
 
