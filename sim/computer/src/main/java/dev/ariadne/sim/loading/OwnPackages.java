@@ -34,10 +34,14 @@ public record OwnPackages(List<String> names) {
 
     /** Returns whether a class, which must exist, belongs to one of the packages. */
     public boolean contain(String className) {
-        List<String> matching =
-                names.stream().filter(name -> className.startsWith(name + ".")).toList();
-        FOUND.addAll(matching);
-        return !matching.isEmpty();
+        boolean isOwn = false;
+        for (String name : names) {
+            if (className.startsWith(name) && className.startsWith(".", name.length())) {
+                FOUND.add(name);
+                isOwn = true;
+            }
+        }
+        return isOwn;
     }
 
     /** Returns the packages that have no class on a loader's class path, and from which no program has loaded a class so far. */

@@ -76,6 +76,11 @@ interface Body {
         public List<String> command() {
             return Stream.concat(Stream.of(className), arguments.stream()).toList();
         }
+
+        @Override
+        public String entryClass() {
+            return className;
+        }
     }
 
     /** A {@code main} method that has its own classes and settings. */

@@ -29,7 +29,8 @@ public final class WaitCycle {
     /** Reports a deadlock if the wait that a thread is beginning closes a cycle that nothing can end. */
     static void check(SimThread thread) {
         SimThread.simulate(() -> {
-            if (through(thread, Dependency::mayBePermanent).isPresent()) {
+            if (!Dependency.of(thread).isEmpty()
+                    && through(thread, Dependency::mayBePermanent).isPresent()) {
                 through(thread, Dependency::isPermanent).ifPresent(thread.threads.owner::deadlock);
             }
         });
