@@ -8,7 +8,7 @@ echo ariadne: no Java at "%java%"; install a JDK from 17 to 27, or set JAVA_HOME
 exit /b 2
 
 :found
-set "options=-XX:+UseParallelGC"
+set "options=-XX:+UseParallelGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=1000"
 rem A node must not pause for a full collection.
 if "%~1"=="node" set "options=-XX:+UseG1GC --enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=disabled"
 rem These commands end before the optimizing compiler would pay off.
