@@ -30,8 +30,6 @@ class StaleReadTest {
             strings = {
                 "stopFlag",
                 "flagBehindGetter",
-                "flagWithTask",
-                "flagBehindLambda",
                 "flagInArray",
                 "messagePassing",
                 "unsafePublication",
@@ -45,6 +43,14 @@ class StaleReadTest {
                 .containsSubsequence(line(test + " read"), "misses the write", line(test + " write"));
         assertThat(report).contains("confirmed: the run passes if every read returns the latest value");
         assertThat(Files.readString(planOf(report))).containsOnlyOnce("fault 0 stale-read node=1 ");
+    }
+
+    /** A task may end such a loop, so the loop gets many more stale reads before it is reported. */
+    @ParameterizedTest
+    @Tag("live")
+    @ValueSource(strings = {"flagWithTask", "flagBehindLambda"})
+    void loop_that_calls_a_task_is_reported(String test) throws IOException {
+        report_names_the_read_and_the_missed_write(test);
     }
 
     @ParameterizedTest
