@@ -39,6 +39,14 @@ final class GrowthFeatures {
                         "machines, each with 200 requests", 5, count -> () -> runMachines(count, Job.REQUESTS, 200)),
                 new Feature("power losses, each after a new file of 1 MiB", 5, count -> () -> losePower(count)),
                 new Feature("seconds of the store under faults", 30, seconds -> () -> runStore(seconds)),
+                new Feature("puts on a real store, with as many keys", 20_000, count -> {
+                    List<byte[]> puts = StoreRequests.puts(count);
+                    return () -> GrowthNodes.loadStore(puts);
+                }),
+                new Feature(
+                        "thousands of commands that a real Replica keeps",
+                        50,
+                        count -> () -> GrowthNodes.loadReplica(count)),
                 ofHistory("operations on a register", "register", length -> SyntheticHistory.register(length, 10)),
                 ofHistory(
                         "operations on a register, with a stale read",
