@@ -28,6 +28,9 @@ public final class DebuggerCalls {
     private static final StackWalker WALKER =
             StackWalker.getInstance(EnumSet.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_HIDDEN_FRAMES));
 
+    /** Newer JDKs create the frames of a walk through a method handle, which loads further classes at its 128th call. */
+    private static final int WARM_UP_WALKS = 128;
+
     /** The JVM itself calls classes with these prefixes, in order to load and link code. */
     private static final List<String> CALLED_BY_JVM =
             List.of("java.lang.invoke.", "java.lang.ref.", "java.security.", "jdk.internal.", "sun.");
@@ -78,8 +81,10 @@ public final class DebuggerCalls {
     private DebuggerCalls() {}
 
     public static void install() {
-        // The first examination loads classes, which is not safe inside every hook.
-        var unused = isOnStack() || neverCalls(CODE.get(Thread.class).overloads("run"), "toString");
+        // The first examinations load classes, which is not safe inside every hook.
+        for (int i = 0; i < WARM_UP_WALKS; i++) {
+            var unused = isOnStack() || neverCalls(CODE.get(Thread.class).overloads("run"), "toString");
+        }
         Inspection.watchFor(DebuggerCalls::isOnStack);
     }
 
