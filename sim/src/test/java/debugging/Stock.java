@@ -2,7 +2,6 @@ package debugging;
 
 import com.google.common.base.Stopwatch;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,7 +29,7 @@ public final class Stock {
         supplier.join();
         first.add("bolts", 5);
         first.items.keySet().removeIf(item -> item.startsWith("b")); // the removal
-        List.of("nails").forEach(first.items::remove);
+        Map.class.getMethod("remove", Object.class).invoke(first.items, "nails");
         System.out.println(first.items + " " + first.hashCode() + " " + ORDERS.hashCode() + " " + first.version);
         try {
             first.backup.total = first.total;

@@ -46,7 +46,8 @@ class RecordedHistoriesTest {
                 .isEqualTo(history);
         assertThat(history.operations()).hasSameSizeAs(recorded.history().operations());
         Verdict verdict = LinearizabilityChecker.check(recorded.model(), history, Limits.steps(STEP_BUDGET));
-        assertThat(verdict.isLinearizable()).isEqualTo(recorded.linearizable());
+        // Knossos calls a history without any success linearizable, whereas this checker gives no verdict.
+        assertThat(verdict.isLinearizable() || verdict.isVacuous()).isEqualTo(recorded.linearizable());
     }
 
     @ParameterizedTest(name = "{0}")

@@ -165,7 +165,7 @@ public final class WriteLog extends ObservedRun implements VariableHooks.Listene
             report(
                     field,
                     " is " + field.describe()
-                            + " at this read, after a write that Ariadne cannot see, such as one by reflection or a method reference");
+                            + " at this read, after a write that Ariadne cannot see, such as one by reflection");
         }
     }
 
