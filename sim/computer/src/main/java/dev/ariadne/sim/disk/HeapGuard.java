@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
+import java.lang.ref.WeakReference;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -37,8 +38,9 @@ final class HeapGuard {
                 && written / INTERVAL_BYTES != (written - count) / INTERVAL_BYTES
                 && isHeapFull()
                 && Math.min(written, calls.used()) >= BLAMED_BYTES) {
-            System.gc();
-            if (isHeapFull()) {
+            WeakReference<Object> garbage = new WeakReference<>(new Object());
+            System.gc(); // an option of the JVM can turn this call off
+            if (garbage.refersTo(null) && isHeapFull()) {
                 listener = null;
                 notified.accept(describe());
             }

@@ -160,6 +160,10 @@ public final class Diagnoser {
         if (alone.failure() != null) {
             return ofRun(alone, similar).withField("Hashes", hashes + "; this report shows the run alone");
         }
+        if (inBatch.hasFilledHeap()) {
+            return Diagnosis.of(inBatch, Long.toString(inBatch.seed()), null)
+                    .withRemark(Section.remark(List.of("The run fits into the heap when it runs alone.")));
+        }
         if (inBatch.trace().recordHashes().length > 0) { // only the trace of a warm-up keeps them
             var unused = FirstRun.check(runner, inBatch, alone);
         }

@@ -27,7 +27,7 @@ public final class FirstRun {
      * @throws SimFailure if only the first run failed
      */
     public static List<String> check(Runner runner, @Nullable RunResult first, RunResult later) {
-        if (first == null || first.isSameRun(later) || later instanceof Hung) {
+        if (first == null || first.isSameRun(later) || first.hasFilledHeap() || later instanceof Hung) {
             return List.of();
         }
         String subject = "note: The first run of seed " + first.seed();

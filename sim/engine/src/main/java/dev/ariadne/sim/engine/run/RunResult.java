@@ -207,10 +207,14 @@ public sealed interface RunResult {
         return failure() != null && Objects.equals(kind(), other.kind());
     }
 
+    /** Returns whether a full heap has ended the run. That end also depends on the other contents of the heap. */
+    default boolean hasFilledHeap() {
+        return failure() != null && FailureType.of(violation()) == FailureType.FULL_HEAP;
+    }
+
     /** Returns whether both runs had the same events and failed in the same way, if they failed. */
     default boolean isSameRun(RunResult other) {
-        boolean hasArbitraryEnd = failure() != null && FailureType.of(violation()) == FailureType.FULL_HEAP;
-        return (hasArbitraryEnd || trace().hash() == other.trace().hash()) && Objects.equals(kind(), other.kind());
+        return (hasFilledHeap() || trace().hash() == other.trace().hash()) && Objects.equals(kind(), other.kind());
     }
 
     default Fingerprint fingerprint() {
