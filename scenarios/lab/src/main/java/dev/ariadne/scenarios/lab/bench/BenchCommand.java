@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
                     + " histories for linearizability with each engine on one thread, and prints the median CPU time of"
                     + " each check, excluding parsing. A '-' means that the engine does not support the history.",
             "",
-            "growth: times each feature of the simulator and the checker at its usual size and at ten times that size."
+            "growth: times each feature of the simulator, the checker and the store at its usual size and at ten times that size."
                     + " A cost may grow at most " + GrowthTable.GROWTH_MAX + " times.",
             "",
             "Exit codes: 0 measured, 1 a run found a violation, an engine gave a wrong verdict or a cost grew too fast,"
