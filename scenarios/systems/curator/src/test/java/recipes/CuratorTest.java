@@ -78,6 +78,8 @@ class CuratorTest {
 
     @SimTest(seeds = 30, hangSeconds = 300)
     void mutex(Sim sim) {
+        // This exception of a known bug would end the run before the znode that it leaks can block the other clients.
+        sim.ignoreViolation("\"ourPath\" is null");
         run(sim, (client, curator, random) -> {
             // Curator's manual says that a holder must assume that it has lost the lock when the connection is
             // suspended.
