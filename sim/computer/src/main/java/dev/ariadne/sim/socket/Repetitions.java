@@ -2,12 +2,13 @@ package dev.ariadne.sim.socket;
 
 import dev.ariadne.sim.thread.Stacks;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the requests that a process repeats without a pause, regardless of the threads that send them.
@@ -38,6 +39,7 @@ public final class Repetitions {
 
     private final Map<String, Storm> storms = new LinkedHashMap<>();
     private long kindsSeen;
+    private long seriesSeen;
     private int peak;
 
     /**
@@ -50,14 +52,51 @@ public final class Repetitions {
 
     private static final class Kind {
         private final Exchange example;
-        private final List<Series> series = new ArrayList<>();
+
+        /** The open series in two orders. There is one series for each concurrent request. */
+        private final TreeMap<Position, Series> byStart = new TreeMap<>();
+
+        private final TreeMap<Position, Series> byEnd = new TreeMap<>();
 
         Kind(Exchange example) {
             this.example = example;
         }
+
+        void open(Series series) {
+            byStart.put(series.at(series.start), series);
+            byEnd.put(series.at(series.end), series);
+        }
+
+        void close(Series series) {
+            byStart.remove(series.at(series.start));
+            byEnd.remove(series.at(series.end));
+        }
+
+        /** Closes and returns the series that has ended last before the given time, unless it has lasted for a whole interval. */
+        @Nullable
+        Series takeLatestBefore(long nanos) {
+            while (!byStart.isEmpty() && nanos - byStart.firstKey().nanos >= INTERVAL_NANOS) {
+                close(byStart.firstEntry().getValue());
+            }
+            Map.Entry<Position, Series> latest = byEnd.floorEntry(new Position(nanos, 0));
+            if (latest == null) {
+                return null;
+            }
+            close(latest.getValue());
+            return latest.getValue();
+        }
+    }
+
+    /** Orders series by a time. Among equal times, the oldest series comes last. */
+    private record Position(long nanos, long number) implements Comparable<Position> {
+        @Override
+        public int compareTo(Position other) {
+            return nanos != other.nanos ? Long.compare(nanos, other.nanos) : Long.compare(other.number, number);
+        }
     }
 
     private final class Series {
+        private final long number = ++seriesSeen;
         private final Exchange.Moment start;
         private final long kindsAtStart = kindsSeen;
         private Exchange.Moment end;
@@ -69,6 +108,10 @@ public final class Repetitions {
             start = first.start;
             end = first.end();
             highestBacklog = end.work().backlog();
+        }
+
+        Position at(Exchange.Moment moment) {
+            return new Position(moment.nanos(), number);
         }
 
         /** A request that follows the completion of some work belongs to the next piece of work. */
@@ -94,19 +137,13 @@ public final class Repetitions {
     void add(Exchange exchange, Supplier<String> peer) {
         Kind kind = kindOf(exchange);
 
-        List<Series> open = kind.series;
-        open.removeIf(series -> exchange.start.nanos() - series.start.nanos() >= INTERVAL_NANOS);
-        Series series = open.stream()
-                .filter(each -> each.end.nanos() <= exchange.start.nanos())
-                .max(Comparator.comparingLong(each -> each.end.nanos()))
-                .orElse(null);
+        Series series = kind.takeLatestBefore(exchange.start.nanos());
         if (series == null || !series.canContinueWith(exchange)) {
-            open.remove(series);
             series = new Series(exchange);
-            open.add(series);
         } else {
             series.add(exchange);
         }
+        kind.open(series);
         if (series.attempts > ATTEMPTS_PER_REASON * series.reasons()) {
             peak = Math.max(peak, series.attempts);
             // A correct program that works through a backlog gets equal responses too, but they are not errors.
