@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,14 @@ import org.jspecify.annotations.Nullable;
 final class GrowthNodes {
     private static final int CLIENTS = 64;
     private static final int COMMANDS_IN_FLIGHT = 1_000;
+
+    /** Holds the level, which the JDK would forget together with an unused logger. */
+    private static final Logger REPLICA_LOG = Logger.getLogger(Replica.class.getName());
+
+    static { // the nodes would log every start and every snapshot
+        REPLICA_LOG.setLevel(Level.WARNING);
+        System.setProperty("org.slf4j.simpleLogger.log.ariadne", "warn");
+    }
 
     private GrowthNodes() {}
 
