@@ -3,7 +3,6 @@ package dev.ariadne.raft.storage;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Inspector {
-    private final ByteBuffer buffer = ByteBuffer.allocate(4_096);
+    private final byte[] buffer = new byte[4_096];
 
     /** The result of the previous inspection; null if the next one must start from scratch. */
     private @Nullable LogReplay replay;

@@ -63,7 +63,7 @@ final class LogReplay {
      * @param buffer temporary space for comparing files
      * @return false if anything else has changed, in which case this replay must be discarded
      */
-    boolean goOn(Disk disk, List<String> files, ByteBuffer buffer) throws IOException {
+    boolean goOn(Disk disk, List<String> files, byte[] buffer) throws IOException {
         List<Long> sequences = behindLastGap(FileNames.segments(files));
         if (torn != null || !beginWithSegments(sequences)) {
             return false;

@@ -27,13 +27,13 @@ final class WholeFile {
     }
 
     /** Returns whether a file has exactly the given contents. It reads them through a buffer, which saves an array for each call. */
-    static boolean matches(Disk disk, String name, byte[] expected, ByteBuffer buffer) throws IOException {
+    static boolean matches(Disk disk, String name, byte[] expected, byte[] buffer) throws IOException {
         try (DiskFile file = disk.open(name)) {
             boolean isEqual = file.size() == expected.length;
-            for (int at = 0; isEqual && at < expected.length; at += buffer.capacity()) {
-                int length = Math.min(buffer.capacity(), expected.length - at);
-                int read = WholeTransfer.read(file, at, buffer.clear().limit(length));
-                isEqual = Arrays.equals(buffer.array(), 0, read, expected, at, at + length);
+            for (int at = 0; isEqual && at < expected.length; at += buffer.length) {
+                int length = Math.min(buffer.length, expected.length - at);
+                int read = WholeTransfer.read(file, at, ByteBuffer.wrap(buffer, 0, length));
+                isEqual = Arrays.equals(buffer, 0, read, expected, at, at + length);
             }
             return isEqual;
         }
