@@ -43,8 +43,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 
 /** The files of a machine behave like those of a small Linux host. */
+@Tag("live")
 class LinuxFilesTest {
     private final List<String> seen = new ArrayList<>();
 

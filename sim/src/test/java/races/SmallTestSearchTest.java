@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +13,7 @@ import planted.SourceLines;
 import searching.Launches;
 
 /** Checks the schedules that a small test with threads gets by default. */
+@Tag("live")
 class SmallTestSearchTest {
     private static final Launches SAMPLES = new Launches(SmallTests.class);
 

@@ -14,6 +14,7 @@ import planted.SourceLines;
 import searching.Launches;
 
 /** Checks which racing reads return older values. */
+@Tag("live")
 class StaleReadTest {
     private static final Launches SAMPLES = new Launches(Visibility.class);
 
@@ -30,6 +31,8 @@ class StaleReadTest {
             strings = {
                 "stopFlag",
                 "flagBehindGetter",
+                "flagWithTask",
+                "flagBehindLambda",
                 "flagInArray",
                 "messagePassing",
                 "unsafePublication",
@@ -43,14 +46,6 @@ class StaleReadTest {
                 .containsSubsequence(line(test + " read"), "misses the write", line(test + " write"));
         assertThat(report).contains("confirmed: the run passes if every read returns the latest value");
         assertThat(Files.readString(planOf(report))).containsOnlyOnce("fault 0 stale-read node=1 ");
-    }
-
-    /** A task may end such a loop, so the loop gets many more stale reads before it is reported. */
-    @ParameterizedTest
-    @Tag("live")
-    @ValueSource(strings = {"flagWithTask", "flagBehindLambda"})
-    void loop_that_calls_a_task_is_reported(String test) throws IOException {
-        report_names_the_read_and_the_missed_write(test);
     }
 
     @ParameterizedTest
@@ -82,7 +77,6 @@ class StaleReadTest {
         assertThat(SAMPLES.results(test)).singleElement().asString().startsWith("SUCCESSFUL");
     }
 
-    @Tag("live")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -109,7 +103,6 @@ class StaleReadTest {
     }
 
     @Test
-    @Tag("live")
     void stale_read_replays_with_its_hash_in_another_jvm() {
         String report = SAMPLES.report("unsafePublication");
 

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the production runtime, with its threads, sockets and files, on simulated machines. */
+@Tag("live")
 class ChainOnMachinesTest {
     private static final String ADDRESSES = "1=n1:7000,2=n2:7000,3=n3:7000,4=n4:7000";
 

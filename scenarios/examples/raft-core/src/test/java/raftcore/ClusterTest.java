@@ -23,7 +23,9 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 
+@Tag("live")
 class ClusterTest {
     private static final List<String> KEYS = List.of("a", "b", "c");
 

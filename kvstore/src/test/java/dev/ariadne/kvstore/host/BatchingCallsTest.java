@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test decides when the senders run. The fake server replies to each request with its attempt number. */
+@Tag("live")
 class BatchingCallsTest {
     private static final NodeId SERVER = NodeId.of(1);
     private static final long LONG = TimeUnit.HOURS.toNanos(1);
@@ -69,7 +70,6 @@ class BatchingCallsTest {
 
     @Test
     @OnMachine
-    @Tag("live")
     void at_most_two_batches_are_in_flight() {
         meanwhile.add(() -> {
             ask(2, GET, LONG);

@@ -36,9 +36,11 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls a scripted server on a raw socket. */
+@Tag("live")
 @OnMachine
 class PeerCallsTest {
     private static final NodeId PEER = NodeId.of(2);

@@ -18,11 +18,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Passes requests from an event loop to a fake node, which replies at the end of each iteration unless it has stopped.
  */
+@Tag("live")
 @OnMachine
 class RequestBridgeTest implements NodeLoop.Node, RequestBridge.Server {
     private static final KvReply.Reason BUSY = KvReply.Reason.BUSY;

@@ -26,10 +26,6 @@ public record SeedCorpus(List<Entry> entries) {
     /** The prefix of a condition that the plan determines, so that no change of the store can lose it. */
     public static final String PLANNED = "plans ";
 
-    /** A seed on machines takes as long as 200 other seeds, so {@code mvn test} runs only those with one of these conditions. */
-    private static final List<String> DEFAULT_MACHINE_CONDITIONS =
-            List.of(PLANNED + "production with TLS", PLANNED + "backup in production", PLANNED + "vanishing-files");
-
     private static final String HEADER = """
             # The seeds that 'mvn test' and the live tests run. '%s' writes this file.
             # Each line has a scenario, a seed, and some of the conditions that the seed reached when it was selected, separated by tabs.
@@ -120,12 +116,6 @@ public record SeedCorpus(List<Entry> entries) {
             text.append('\n');
         }
         Files.writeString(file, text);
-    }
-
-    /** Returns the part of this corpus that {@code mvn test} runs. */
-    public SeedCorpus defaultPart() {
-        return filter(entry ->
-                !entry.runsOnMachines() || entry.conditions.stream().anyMatch(DEFAULT_MACHINE_CONDITIONS::contains));
     }
 
     public SeedCorpus filter(Predicate<Entry> isKept) {

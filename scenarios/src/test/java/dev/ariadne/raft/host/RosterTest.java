@@ -10,8 +10,10 @@ import java.net.ServerSocket;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("live")
 class RosterTest extends TransportFixture {
     private static final Roster ROSTER = new Roster(SELF, 8080, MEMBERSHIP);
 

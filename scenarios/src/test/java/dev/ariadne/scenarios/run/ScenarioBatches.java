@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
@@ -33,9 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -54,7 +51,6 @@ final class ScenarioBatches {
 
     private final Map<String, Statistics> results = new TreeMap<>();
     private final CorpusConditions conditions = new CorpusConditions();
-    private final Set<String> reachedByFurtherSeeds = new TreeSet<>();
     private int plans;
 
     /**
@@ -70,30 +66,6 @@ final class ScenarioBatches {
         return of(scenario, corpus, Stream.empty());
     }
 
-    /** Returns the seeds that the default part of the corpus lacks as tests, or all seeds if that part has not run. */
-    Stream<DynamicTest> furtherSeeds(PlanSource scenario, SeedCorpus corpus) {
-        if (!runsWholeCorpus()) {
-            return Stream.empty();
-        } else if (!results.containsKey(scenario.text())) {
-            return onMachines(scenario, corpus);
-        }
-        // A second batch would run its first seed twice.
-        List<Long> earlier = corpus.defaultPart().seeds(scenario);
-        return corpus.seeds(scenario).stream()
-                .filter(seed -> !earlier.contains(seed))
-                .map(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-                    RunReport report = Run.of(scenario.plan(seed), new Trace());
-                    assertThat(report.violation())
-                            .as("./ariadne replay %s --seed %s", scenario.text(), seed)
-                            .isNull();
-                    assertThat(report.counts().get(Count.UNDECIDED))
-                            .as("histories on which the checker gave up")
-                            .isZero();
-                    reachedByFurtherSeeds.addAll(Maps.filterValues(report.situations(), times -> times > 0)
-                            .keySet());
-                }));
-    }
-
     /** Returns a test that the corpus of a scenario, which must have run before it, has reached all given conditions. Other seeds have no such test. */
     Stream<DynamicTest> reaches(String scenario, List<String> required) {
         if (!runsWholeCorpus()) {
@@ -105,8 +77,7 @@ final class ScenarioBatches {
                 throw new TestAbortedException("the seeds have not passed");
             }
             List<String> reached = totals.reached();
-            assertThat(required.stream()
-                            .filter(name -> !reached.contains(name) && !reachedByFurtherSeeds.contains(name)))
+            assertThat(required.stream().filter(name -> !reached.contains(name)))
                     .as("requests that no seed completes; select new seeds with ./ariadne corpus --machines")
                     .isEmpty();
         }));

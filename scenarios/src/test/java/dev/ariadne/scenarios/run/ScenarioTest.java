@@ -14,7 +14,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the corpus in each build, together with {@link StoreScenarioTest}. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
+/**
+ * Runs the corpus, together with {@link StoreScenarioTest}. A seed on machines takes as long as 200 other seeds, so those seeds are live tests.
+ * {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more.
+ */
 @Tag("fuzz")
 class ScenarioTest {
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the HTTPS client port, including clients that use the wrong protocol. */
+@Tag("live")
 @OnMachine
 class ApiServerTlsTest implements EmptyBackend {
     private final List<String> complaints = new CopyOnWriteArrayList<>();
@@ -56,7 +57,6 @@ class ApiServerTlsTest implements EmptyBackend {
     }
 
     @Test
-    @Tag("live")
     void plain_http_gets_an_explanatory_error_and_a_rate_limited_warning() throws Exception {
         for (int i = 0; i < 5; i++) {
             assertThat(say("GET /v1/kv/a HTTP/1.1\r\nHost: a\r\n\r\n"))

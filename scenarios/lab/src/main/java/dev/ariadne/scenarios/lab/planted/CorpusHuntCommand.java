@@ -28,9 +28,8 @@ public final class CorpusHuntCommand extends BaseCommand implements Callable<Int
 
     @Override
     public Integer call() {
-        SeedCorpus corpus = SeedCorpus.read(SeedCorpus.fileOfCheckout())
-                .defaultPart()
-                .filter(entry -> entry.runsOnMachines() == machines);
+        SeedCorpus corpus =
+                SeedCorpus.read(SeedCorpus.fileOfCheckout()).filter(entry -> entry.runsOnMachines() == machines);
         for (PlanSource scenario : corpus.scenarios()) {
             Runner runner = batches.runner(scenario, List.of(scenario.text()));
             List<RunResult> failed = new ArrayList<>();
