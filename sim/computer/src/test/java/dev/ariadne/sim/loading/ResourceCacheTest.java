@@ -2,6 +2,7 @@ package dev.ariadne.sim.loading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.agent.install.Agent;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -10,11 +11,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResourceCacheTest {
     private static final String IN_JAR = "org/junit/jupiter/api/Test.class";
+
+    /** The cache loads a hook, after which another test of this JVM could no longer install the agent. */
+    @BeforeAll
+    static void installAgent() {
+        Agent.install();
+    }
 
     @Test
     void each_lookup_gets_its_own_copy_of_the_loaders_url() {
