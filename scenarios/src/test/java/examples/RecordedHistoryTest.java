@@ -29,8 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** Records a history on several simulated machines and checks it on the test's thread. */
+@Tag("live")
 @SuppressWarnings("AddressSelection") // a machine has one address
 class RecordedHistoryTest {
     /** An in-memory register. A request is "?" to read, or the value to write. */

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class ReleasedDataTest {
     @ParameterizedTest
     @MethodSource("releases")
     @SimTest(seeds = 1)
+    @Tag("live")
     void nodes_and_backup_have_all_pairs_and_the_session(Path release, Sim sim) throws IOException {
         Map<String, byte[]> files = unpack(release.resolve("nodes.tar.gz"));
         files.put("backup", Files.readAllBytes(release.resolve("backup")));
@@ -117,6 +119,7 @@ class ReleasedDataTest {
     @ParameterizedTest
     @MethodSource("replicas")
     @SimTest(seeds = 1)
+    @Tag("live")
     void replica_and_its_backup_have_the_state_and_the_last_request(Path archive, Sim sim) throws IOException {
         Map<String, byte[]> files = unpack(archive);
         String request = new String(files.get("./request"), UTF_8);

@@ -64,7 +64,6 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | summary: | PlantedBugTest
                     CONTRIBUTING.md | mvn spotless:apply | by hand
                     scenarios/README.md | mkdir -p ../shared | by hand
-                    scenarios/README.md | mvn test | ScenarioTest
                     CONTRIBUTING.md | mvn -P mutation | by hand
                     CONTRIBUTING.md | mvn | .ci/run
                     CONTRIBUTING.md | bash .ci/run | .ci/run

@@ -26,12 +26,14 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import migrations.FileReading;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each call of {@link #migrates} stands for a new JVM. {@code LaunchTest} changes each part of a program's key. */
+@Tag("live")
 @EnabledOnOs(OS.LINUX)
 class SavedMigrationTest {
     @TempDir
