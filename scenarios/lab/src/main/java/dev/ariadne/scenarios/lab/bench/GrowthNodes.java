@@ -21,9 +21,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.ResourceBundle;
 import java.util.concurrent.CompletableFuture;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +31,7 @@ final class GrowthNodes {
     private static final int CLIENTS = 64;
     private static final int COMMANDS_IN_FLIGHT = 1_000;
 
-    /** Holds the level, which the JDK would forget together with an unused logger. */
-    private static final Logger REPLICA_LOG = Logger.getLogger(Replica.class.getName());
-
-    static { // the nodes would log every start and every snapshot
-        REPLICA_LOG.setLevel(Level.WARNING);
+    static { // the store would log every start and every snapshot
         System.setProperty("org.slf4j.simpleLogger.log.ariadne", "warn");
     }
 
@@ -60,7 +55,9 @@ final class GrowthNodes {
     static void loadReplica(int thousands) {
         Bytes command = Bytes.copyOf(new byte[100]);
         inNewDirectory((data, address) -> {
-            try (var node = Replica.start(new Journal(), data, 1, List.of(address.toString()))) {
+            try (var node = Replica.builder(new Journal(), data, 1, List.of(address.toString()))
+                    .logger(new Silent())
+                    .start()) {
                 for (int i = 0; i < thousands; i++) {
                     Stream.generate(() -> node.execute(command))
                             .limit(COMMANDS_IN_FLIGHT)
@@ -117,8 +114,24 @@ final class GrowthNodes {
         }
     }
 
-    /** A node that stops makes the remaining requests fail, so its job needs no notification. */
-    private static final class Silent implements NodeListener {
+    /** A node that stops makes the remaining requests fail, so its job needs neither a notification nor a log. */
+    private static final class Silent implements NodeListener, System.Logger {
+        @Override
+        public String getName() {
+            return "silent";
+        }
+
+        @Override
+        public boolean isLoggable(Level level) {
+            return false;
+        }
+
+        @Override
+        public void log(Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable thrown) {}
+
+        @Override
+        public void log(Level level, @Nullable ResourceBundle bundle, String format, Object @Nullable ... arguments) {}
+
         @Override
         public void refused(String line) {}
 
