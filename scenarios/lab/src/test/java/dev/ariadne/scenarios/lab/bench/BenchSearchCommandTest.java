@@ -14,7 +14,7 @@ class BenchSearchCommandTest {
 
         assertThat(bench.exitCode()).isZero();
         for (String program : RaceProgram.NAMES) {
-            String found = program.equals(RaceProgram.CONTROL) ? "0 " : "\\d+ \\(first";
+            String found = program.equals(RaceProgram.CONTROL) ? "0\\R" : "\\d+ \\(first";
             assertThat(bench.out()).containsPattern(program + " +" + found);
         }
     }
