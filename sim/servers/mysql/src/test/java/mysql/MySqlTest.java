@@ -41,7 +41,8 @@ class MySqlTest extends NeedsMySql {
     }
 
     private static void charge(String url, int order) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url + "?socketTimeout=5000", "app", "")) {
+        String timeouts = "?connectTimeout=5000&socketTimeout=5000";
+        try (Connection connection = DriverManager.getConnection(url + timeouts, "app", "")) {
             connection.createStatement().execute("insert ignore into charge values (" + order + ")");
         }
     }
