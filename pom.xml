@@ -7,7 +7,7 @@
 
   <groupId>dev.ariadne</groupId>
   <artifactId>ariadne</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
 
   <name>Ariadne</name>

@@ -11,8 +11,8 @@ repositories {
 val ariadneAgent = configurations.create("ariadneAgent") { isTransitive = false }
 
 dependencies {
-    ariadneAgent("dev.ariadne:ariadne-sim-agent:0.8.0")
-    testImplementation("dev.ariadne:ariadne-sim:0.8.0")
+    ariadneAgent("dev.ariadne:ariadne-sim-agent:0.9.0")
+    testImplementation("dev.ariadne:ariadne-sim:0.9.0")
     testImplementation("org.junit.jupiter:junit-jupiter:5.14.5")
     testImplementation("org.assertj:assertj-core:3.27.7")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher:1.14.5")

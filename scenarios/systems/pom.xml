@@ -23,7 +23,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <ariadne.version>0.8.0</ariadne.version>
+    <ariadne.version>0.9.0</ariadne.version>
     <!-- Short runs spend much of their CPU time in the optimizing compiler. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmx3g</argLine>
   </properties>

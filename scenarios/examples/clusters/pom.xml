@@ -15,7 +15,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <kafka.version>4.1.0</kafka.version>
     <ratis.version>3.2.0</ratis.version>
-    <ariadne.version>0.8.0</ariadne.version>
+    <ariadne.version>0.9.0</ariadne.version>
     <!-- These options shorten the wait for a result. Ariadne's docs/troubleshooting.md#jvm-options explains them. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:+UseParallelGC -XX:MetaspaceSize=256m -Xms2g -Xmx3g -XX:+UseTransparentHugePages -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 "-javaagent:${settings.localRepository}/dev/ariadne/ariadne-sim-agent/${ariadne.version}/ariadne-sim-agent-${ariadne.version}.jar"</argLine>
   </properties>

@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>17</java.version>
-    <ariadne.version>0.8.0</ariadne.version>
+    <ariadne.version>0.9.0</ariadne.version>
     <!-- Maven copies this value into application.properties. Override it with -Dbug=NAME. -->
     <bug>none</bug>
     <!-- These options shorten the wait for a result. Ariadne's docs/troubleshooting.md#jvm-options explains them. -->

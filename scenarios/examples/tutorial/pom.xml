@@ -14,12 +14,12 @@
     <dependency>
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-host-runtime</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
     <dependency>
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim-histories</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -77,7 +77,7 @@
     <dependency>
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -89,7 +89,7 @@
     <dependency>
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim-spring</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

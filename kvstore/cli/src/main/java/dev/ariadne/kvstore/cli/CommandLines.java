@@ -10,7 +10,7 @@ import picocli.CommandLine.ParseResult;
 /** The conventions that the store's command line shares with the full {@code ariadne} command line. */
 public final class CommandLines {
     /** The text that {@code --version} prints. */
-    public static final String VERSION = "Ariadne 0.8.0";
+    public static final String VERSION = "Ariadne 0.9.0";
 
     /** The system property in which the launcher of an installed archive passes the name by which it was called. */
     public static final String LAUNCHER_PROPERTY = "ariadne.command";

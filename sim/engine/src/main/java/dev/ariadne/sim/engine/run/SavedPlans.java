@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
-    private static final String ARIADNE_VERSION = "0.8.0";
+    private static final String ARIADNE_VERSION = "0.9.0";
 
     private SavedPlans() {}
 
