@@ -688,18 +688,6 @@
       </build>
     </profile>
     <profile>
-      <!-- `-Dfuzz` runs every seeded scenario, including the live seeds on machines. -->
-      <id>all-seeds</id>
-      <activation>
-        <property>
-          <name>fuzz</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.left.out>nightly</tests.left.out>
-      </properties>
-    </profile>
-    <profile>
       <!-- Tests that are selected with `-Dtest` run in full whatever their tags, and print to the console. -->
       <id>selected</id>
       <activation>

@@ -169,7 +169,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- ScenarioTest and StoreScenarioTest take longer than all other classes together, so they must start early. -->
+          <!-- ScenarioTest takes longer than all other classes together, so it must start early. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <!-- MicroRaft logs several thousand lines for each seed. -->

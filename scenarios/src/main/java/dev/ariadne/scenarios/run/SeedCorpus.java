@@ -27,7 +27,7 @@ public record SeedCorpus(List<Entry> entries) {
     public static final String PLANNED = "plans ";
 
     private static final String HEADER = """
-            # The seeds that 'mvn test' and the live tests run. '%s' writes this file.
+            # The seeds that 'mvn test' runs. '%s' writes this file.
             # Each line has a scenario, a seed, and some of the conditions that the seed reached when it was selected, separated by tabs.
             """.formatted(COMMAND);
 

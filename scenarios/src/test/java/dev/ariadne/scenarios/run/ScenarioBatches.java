@@ -8,6 +8,7 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.steps.StepScenario;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
@@ -48,6 +49,10 @@ final class ScenarioBatches {
     private static final String REGRESSIONS = "scenarios/src/test/resources/regressions/";
 
     private static final String ROW = "%-18s %6s %7s %19s %18s";
+
+    /** The table has a row for each of these scenarios and for the stepped ones. It adds up the others. */
+    private static final List<String> OWN_ROWS = List.of(
+            NodeScenario.NAME, ProductionScenario.STORE_NAME, ProductionScenario.REPLICA_NAME, Scenario.SWARM.text());
 
     private final Map<String, Statistics> results = new TreeMap<>();
     private final CorpusConditions conditions = new CorpusConditions();
@@ -196,9 +201,7 @@ final class ScenarioBatches {
             Map<String, Statistics> others = new TreeMap<>(results);
             lines.add(ROW.formatted("scenario", "seeds", "faults", "checked operations", "simulated seconds"));
             for (String name : results.keySet()) {
-                if (results.size() <= 3
-                        || isStepped(name)
-                        || List.of(NodeScenario.NAME, Scenario.SWARM.text()).contains(name)) {
+                if (results.size() <= 3 || isStepped(name) || OWN_ROWS.contains(name)) {
                     lines.add(row(name, List.of(others.remove(name))));
                 }
             }
@@ -216,27 +219,8 @@ final class ScenarioBatches {
         conditions.summary().ifPresent(lines::add);
         lines.add("Replayed plans and seeds: " + plans
                 + ". Run more seeds with ./ariadne fuzz steps, or ./ariadne fuzz node.");
-        write("scenarios.txt", lines);
-    }
-
-    /** Writes a line about one scenario, which the build prints after the summary of the others. */
-    void writeSummaryOf(String scenario) {
-        Statistics totals = results.get(scenario);
-        if (totals != null) {
-            String line = String.format(
-                    Locale.ROOT,
-                    "The scenario %s passed %,d further seeds with %,d faults.",
-                    scenario,
-                    totals.runs(),
-                    effectiveFaultCount(totals));
-            write(
-                    "single-" + scenario + ".txt",
-                    List.of(line + conditions.summary().map(" "::concat).orElse("")));
-        }
-    }
-
-    private static void write(String file, List<String> lines) {
-        new OutputFolder("scenarios", TARGET.resolve("fuzz-summary"), TOP).write(file, String.join("\n", lines));
+        new OutputFolder("scenarios", TARGET.resolve("fuzz-summary"), TOP)
+                .write("scenarios.txt", String.join("\n", lines));
     }
 
     private static boolean isStepped(String name) {

@@ -14,26 +14,29 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * Runs the corpus, together with {@link StoreScenarioTest}. A seed on machines takes as long as 200 other seeds, so those seeds are live tests.
- * {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more.
- */
+/** Runs the whole corpus in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more seeds. */
 @Tag("fuzz")
 class ScenarioTest {
 
     private static final SeedCorpus CORPUS = SeedCorpus.read(SeedCorpus.fileOfCheckout());
     private static final ScenarioBatches BATCHES = new ScenarioBatches();
 
-    @Tag("live")
     @TestFactory
     Stream<DynamicTest> node() {
         return BATCHES.onMachines(new NodeScenario(), CORPUS);
     }
 
-    @Tag("live")
+    @TestFactory
+    Stream<DynamicTest> production() throws IOException {
+        return withEveryRequest(ProductionScenario.STORE_NAME);
+    }
+
     @TestFactory
     Stream<DynamicTest> production_replica() throws IOException {
-        String name = ProductionScenario.REPLICA_NAME;
+        return withEveryRequest(ProductionScenario.REPLICA_NAME);
+    }
+
+    private static Stream<DynamicTest> withEveryRequest(String name) throws IOException {
         return Stream.concat(
                 BATCHES.onMachines(new ProductionScenario(name), CORPUS),
                 BATCHES.reaches(name, RequestCoverage.of(name)));
