@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.agent.SharedClasses;
@@ -42,6 +41,9 @@ final class TestChecksums {
     private static final Pattern OF_JOB = Pattern.compile(
             "(java|jdk|sun|os|user|sim|surefire|org\\.gradle)\\..*|SIM_.*|basedir|test|HOME|HOSTNAME|PATH|PID|PWD|TMPDIR|USER|_");
 
+    /** A short text in a constant pool begins with these two bytes. Its length follows. */
+    private static final String CONSTANT = "\1\0";
+
     /** Covers the test's name, options and class path, and the JDK. */
     final String ofTest;
 
@@ -49,7 +51,7 @@ final class TestChecksums {
     private final Map<Path, String> checksums = new LinkedHashMap<>();
 
     /** The values of the system properties and environment variables, by their names as they appear in a constant pool. */
-    private final Map<String, String> settings = new TreeMap<>();
+    private final Map<String, String> settings = new LinkedHashMap<>();
 
     TestChecksums(Runner runner, Options options) {
         output = runner.folder.folder().toAbsolutePath().resolve("..").normalize();
@@ -68,7 +70,7 @@ final class TestChecksums {
 
     private void addSetting(String name, String value) {
         if (!OF_JOB.matcher(name).matches()) {
-            settings.merge("\1\0" + (char) name.length() + name, value, String::concat);
+            settings.merge(CONSTANT + (char) name.length() + name, value, String::concat);
         }
     }
 
@@ -114,7 +116,22 @@ final class TestChecksums {
     private void addSettings(Path file, String name, Hasher hasher) throws IOException {
         if (name.endsWith(".class") && !SharedClasses.contains(name)) {
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            hasher.putUnencodedChars(Maps.filterKeys(settings, text::contains).toString());
+            hasher.putUnencodedChars(settingsIn(text).toString());
         }
+    }
+
+    /** Scans a class file once, because a search for each setting would take seconds in a project with thousands of classes. */
+    private SortedMap<String, String> settingsIn(String text) {
+        SortedMap<String, String> named = new TreeMap<>();
+        for (int start = text.indexOf(CONSTANT); start >= 0; start = text.indexOf(CONSTANT, start + 1)) {
+            int lengthAt = start + CONSTANT.length();
+            if (lengthAt < text.length()) {
+                String constant = text.substring(start, Math.min(text.length(), lengthAt + 1 + text.charAt(lengthAt)));
+                if (settings.containsKey(constant)) {
+                    named.put(constant, settings.get(constant));
+                }
+            }
+        }
+        return named;
     }
 }
