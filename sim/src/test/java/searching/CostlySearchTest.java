@@ -25,15 +25,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the search of a service whose boot is costly. */
+/** Tests the search of a service whose boot is costly. The samples only declare that cost, and {@code CostMeterTest} measures real work. */
 @Tag("live")
+@Tag("rotated")
 class CostlySearchTest {
     private static final Launches LAUNCHES = new Launches(Samples.class);
 
@@ -47,14 +47,6 @@ class CostlySearchTest {
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
-        @SuppressWarnings("UnnecessaryAsync") // each increment is a switch point, which is the unit of costs
-        private static void work(int passes) {
-            AtomicLong counter = new AtomicLong();
-            for (int i = 0; i < passes; i++) {
-                counter.incrementAndGet();
-            }
-        }
-
         private static void serve(Workload.Operation handler) throws Exception {
             try (ServerSocket server = new ServerSocket(80)) {
                 while (true) {
@@ -79,12 +71,13 @@ class CostlySearchTest {
         }
 
         private static Machine partner(Sim sim, int bootWork) {
-            return sim.server("partner", () -> {
-                        work(bootWork);
+            Machine partner = sim.server("partner", () -> {
                         System.out.println("started");
                         serve(id -> {});
                     })
                     .readyOnPort(80);
+            Simulator.of(sim).declareCost(partner, bootWork);
+            return partner;
         }
 
         /** The server writes no file, so only its kills can happen. */
@@ -133,15 +126,15 @@ class CostlySearchTest {
         private static List<String> shop(Sim sim, int bootWork, Faults faults) {
             List<String> ledger = new ArrayList<>();
             sim.server("bank", () -> serve(ledger::add)).readyOnPort(80);
-            Machine shop = sim.server("shop", () -> {
-                        work(bootWork);
-                        serve(id -> {
-                            call("bank", "reserve " + id);
-                            call("bank", "check " + id);
-                            call("bank", "charge " + id);
-                        });
-                    })
+            Machine shop = sim.server(
+                            "shop",
+                            () -> serve(id -> {
+                                call("bank", "reserve " + id);
+                                call("bank", "check " + id);
+                                call("bank", "charge " + id);
+                            }))
                     .readyOnPort(80);
+            Simulator.of(sim).declareCost(shop, bootWork);
             sim.workload("user", () -> id -> call("shop", id)).retrying();
             sim.run(faults.on(shop));
             return ledger;

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -31,6 +32,7 @@ import searching.Launches;
 
 /** Shrinks a double charge, which needs a crash between two writes. */
 @Tag("live")
+@Tag("rotated")
 class BriefPlansTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String DOUBLE_CHARGE = "left extra rows in charge";
@@ -89,11 +91,7 @@ class BriefPlansTest {
 
         @SimTest(seeds = 30, regressions = 2)
         void costly(Sim sim) {
-            sim.client("report", () -> {
-                for (int i = 0; i < 35_000; i++) {
-                    LockSupport.parkNanos(100_000); // each event adds to the cost of the run
-                }
-            });
+            Simulator.of(sim).declareCost(sim.client("report", () -> {}), 5_500_000);
             run(sim);
         }
 

@@ -24,6 +24,9 @@ final class CostMeter {
     private final Map<Integer, Long> boots = new TreeMap<>();
     private final Set<Integer> infrastructure = new TreeSet<>();
 
+    /** The work that each start of a machine is said to add, by the machine's ID. */
+    private final Map<Integer, Long> declared = new TreeMap<>();
+
     /** The totals of the fault windows. */
     private long work;
 
@@ -32,6 +35,14 @@ final class CostMeter {
 
     CostMeter(Sim sim) {
         this.sim = sim;
+    }
+
+    void declare(Machine machine, long costOfStart) {
+        declared.put(machine.id(), costOfStart);
+    }
+
+    private long declaredSoFar(Machine machine) {
+        return declared.getOrDefault(machine.id(), 0L) * Services.incarnation(machine);
     }
 
     /** Must be called when the servers are ready. */
@@ -48,6 +59,7 @@ final class CostMeter {
         Map<Integer, Long> costs = new TreeMap<>();
         for (Machine server : servers) {
             long total = sim.simulator.schedule.passesOf(server.id())
+                    + declaredSoFar(server)
                     + INITIALIZER_COST * sim.simulator.schedule.initializersOf(server.id());
             costs.put(server.id(), total / Math.max(1, Services.incarnation(server)));
         }
@@ -73,7 +85,9 @@ final class CostMeter {
     }
 
     private long workSoFar() {
-        return sim.simulator.schedule.passes() + EVENT_COST * sim.world().steps();
+        return sim.simulator.schedule.passes()
+                + EVENT_COST * sim.world().steps()
+                + sim.simulator.added.stream().mapToLong(this::declaredSoFar).sum();
     }
 
     private long operationsSoFar() {

@@ -438,6 +438,11 @@ public final class Simulator {
         return logs;
     }
 
+    /** Counts the given work, in the unit of {@link Costs}, for each start of a machine. A test of a costly search then need not do that work. */
+    public void declareCost(Machine machine, long costOfStart) {
+        meter.declare(machine, costOfStart);
+    }
+
     public Costs costs() {
         return meter.costs();
     }
