@@ -35,8 +35,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each sample has two different bugs that fail the same check. A team that has accepted one of them must still notice the other one. */
+/**
+ * Each sample has two different bugs that fail the same check. A team that has accepted one of them must still notice the other one.
+ * {@code FindingIdTest} has the pairs that need no agent.
+ */
 @Tag("live")
+@Tag("rotated")
 class EvidencePairsTest {
     private static final String IS_NEW = "pairs.new";
     private static final Launches SAMPLES = new Launches(Samples.class);
@@ -45,8 +49,6 @@ class EvidencePairsTest {
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
         private final boolean isNew = Boolean.getBoolean(IS_NEW);
-
-        record Order(long id, int quantity, int cents) {}
 
         private <T> T result(Sim sim, T correct, T ofKnownBug, T ofNewBug) {
             return sim.seed() % 10 == 1 ? correct : isNew ? ofNewBug : ofKnownBug;
@@ -86,31 +88,6 @@ class EvidencePairsTest {
             run(sim);
             BigDecimal deposit = BigDecimal.valueOf(105 * sim.seed(), 1);
             assertEquals(deposit, result(sim, deposit, BigDecimal.ZERO, deposit.add(deposit)));
-        }
-
-        @SimTest(seeds = 2)
-        void lost_or_duplicated_event(Sim sim) {
-            run(sim);
-            String last = "event-" + sim.seed();
-            List<String> sent = List.of("event-0", last);
-            assertEquals(sent, result(sim, sent, List.of("event-0"), List.of("event-0", last, last)));
-        }
-
-        @SimTest(seeds = 2)
-        void missing_key_or_stale_value(Sim sim) {
-            run(sim);
-            String key = "key-" + sim.seed();
-            Map<String, Integer> written = Map.of("key-0", 1, key, 2);
-            assertThat(new TreeMap<>(result(sim, written, Map.of("key-0", 1), Map.of("key-0", 1, key, 1))))
-                    .isEqualTo(new TreeMap<>(written));
-        }
-
-        @SimTest(seeds = 2)
-        void wrong_quantity_or_wrong_price(Sim sim) {
-            run(sim);
-            Order order = new Order(sim.seed(), 2, 500);
-            assertThat(result(sim, order, new Order(sim.seed(), 1, 500), new Order(sim.seed(), 2, 250)))
-                    .isEqualTo(order);
         }
 
         @SimTest(seeds = 2)
@@ -216,9 +193,6 @@ class EvidencePairsTest {
     @ValueSource(
             strings = {
                 "lost_or_doubled_deposit",
-                "lost_or_duplicated_event",
-                "missing_key_or_stale_value",
-                "wrong_quantity_or_wrong_price",
                 "total_too_low_or_too_high",
                 "order_listed_never_or_twice",
                 "order_unpaid_or_refunded",

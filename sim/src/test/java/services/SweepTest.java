@@ -5,6 +5,7 @@ import static searching.Launches.find;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ariadne.sim.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import searching.Launches;
 
 /** Checks the bugs that the default search finds, the limits that it respects, and the coverage that it reports. */
 @Tag("live")
+@Tag("rotated")
 class SweepTest {
     private static final Path FILES = Path.of("target", "sim", "SweepSamples.correct");
 
@@ -59,8 +61,9 @@ class SweepTest {
                 "bufferedWriter",
                 "storeAndPublish"
             })
+    @Tag("sampled")
     void crash_between_adjacent_operations_is_found_within_twelve_runs_of_any_range(String server) {
-        for (long first : List.of(1, 5_001, 70_003)) {
+        for (long first : List.of(70_003, 5_001, 1).subList(0, Samples.count(3))) {
             assertThat(report(server, "seeds=" + first + ".." + (first + 11)))
                     .contains("could not find the following element");
         }

@@ -42,6 +42,9 @@ public final class TestAuthority {
     public record Signed(Path certificate, Path key) {}
 
     public TestAuthority(Path directory, String name) throws IOException {
+        // Each TLS context keeps its key in a key store in memory, whose encryption would take most of a test's time.
+        // A machine has its own properties, so the build cannot set this one.
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
         this.directory = directory;
         this.name = name;
         byte[] isAuthority = sequence(encoded(0x01, new byte[] {-1}));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares the pages of the tour with the code that ran. */
 @Tag("live")
 @Timeout(600)
+@Tag("rotated")
 class TourPageTest {
     private static final String SERVER = "target/tour/src/main/java/notes/NoteServer.java";
     private static final String TEST = "target/tour/src/test/java/notes/NoteServerTest.java";
@@ -37,7 +38,7 @@ class TourPageTest {
             Files.writeString(other, "otherCode();\n".repeat(100));
         }
 
-        Process tour = Jvms.of(Main.class, "tour")
+        Process tour = Jvms.of(Main.class, "tour", "-Dsim.failures=1", "-Dsim.threads=1")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

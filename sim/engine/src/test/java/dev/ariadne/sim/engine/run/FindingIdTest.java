@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -70,6 +72,31 @@ class FindingIdTest {
                 List.of("lost app-1"),
                 List.of("lost app-7", "lost app-8"),
                 List.of("duplicated app-1"));
+    }
+
+    @Test
+    void lost_data_differs_from_duplicated_or_stale_data() {
+        assertSeparates(
+                events -> assertEquals(List.of("event-0", "event-2"), events),
+                List.of("event-0"),
+                List.of("event-2"),
+                List.of("event-0", "event-2", "event-2"));
+        assertSeparates(
+                (Map<String, Integer> stored) ->
+                        assertThat(new TreeMap<>(stored)).isEqualTo(new TreeMap<>(Map.of("key-0", 1, "key-2", 2))),
+                Map.of("key-0", 1),
+                Map.of("key-2", 2),
+                Map.of("key-0", 1, "key-2", 1));
+    }
+
+    @Test
+    void wrong_field_of_a_record_separates_bugs() {
+        record Order(long id, int quantity, int cents) {}
+        assertSeparates(
+                order -> assertThat(order).isEqualTo(new Order(order.id(), 2, 500)),
+                new Order(2, 1, 500),
+                new Order(12, 1, 500),
+                new Order(2, 2, 250));
     }
 
     @Test
