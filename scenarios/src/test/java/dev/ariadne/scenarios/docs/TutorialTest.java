@@ -43,14 +43,16 @@ class TutorialTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("live")
+    @Tag("rotated")
     void the_fixed_register_passes() throws Exception {
         assertThat(PROJECT.failures("tutorial.RegisterTest", WRONG, RIGHT, directory))
                 .isEmpty();
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("live")
+    @Tag("rotated")
     void the_reader_finds_the_bug_as_shown() throws Exception {
         String text = PROJECT.failures("tutorial.RegisterTest", WRONG, WRONG, directory)
                 .get(0)
