@@ -13,6 +13,7 @@ import searching.Launches;
 
 /** Checks {@code -Dsim.print} and {@code -Dsim.log}, as {@code docs/debugging.md} describes them. A replay fails with one line if they change it. */
 @Tag("live")
+@Tag("rotated")
 class PrintTest {
     private final Launches launches = new Launches(Samples.class);
 

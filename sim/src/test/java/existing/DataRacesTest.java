@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the default seeds switch threads at plain fields and inside the JDK's classes. No plain JVM takes part. */
 @Tag("live")
+@Tag("rotated")
 class DataRacesTest {
     @Test
     void lost_update_of_a_plain_field_is_explained_and_replays() {

@@ -21,6 +21,7 @@ import org.junit.platform.launcher.TagFilter;
 
 /** Runs the {@link Examples} as a build tool would with {@code -Dsim.all}. */
 @Tag("live")
+@Tag("rotated")
 class ExistingTestsTest {
     @Test
     void tests_run_once_under_their_own_names() throws IOException {

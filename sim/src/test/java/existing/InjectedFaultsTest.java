@@ -39,6 +39,7 @@ class InjectedFaultsTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void each_oracle_reports_its_bug_once_and_fails_the_first_test_that_shows_it() throws IOException {
         assertThat(run(NotesExamples.Buggy.class, "sim.all=faults").values())
                 .filteredOn(result -> result.startsWith("FAILED Error handling: "))
@@ -69,6 +70,7 @@ class InjectedFaultsTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void accepted_findings_pass_until_one_entry_is_removed(@TempDir Path top) throws IOException {
         List<Class<?>> tests = List.of(NotesExamples.Buggy.class);
         assertThat(inProject(top, tests, "sim.all=faults sim.accept=true").values())
@@ -102,6 +104,7 @@ class InjectedFaultsTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void broken_test_still_fails_and_a_test_without_steps_is_named() throws IOException {
         assertThat(run(NotesExamples.WithoutSteps.class, "sim.all=faults").get("is_broken()"))
                 .startsWith("FAILED");

@@ -25,6 +25,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /** Checks that tests share a process as they do on a JVM, and that a search varies and names their order and their conditions. */
 @Tag("live")
+@Tag("rotated")
 class VariationsTest {
     private static final String FIXED = " sim.zone=UTC sim.locale=en-US sim.date=2026-06-15T12:00:00Z";
 

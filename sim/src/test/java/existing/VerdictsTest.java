@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a test which fails in the ordinary build, or has no verdict, is never green. */
 @Tag("live") // most of these tests start a JVM
+@Tag("rotated")
 class VerdictsTest {
     @Test
     void test_that_fails_on_a_plain_jvm_fails_regardless_of_its_simulation() {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 // To test your own service, replace the main class, the client's code and the assertion.
 // The report of a failure includes the command that replays it.
 @Tag("live")
+@Tag("rotated")
 class NoteServerTest {
     @SimTest(seeds = 50)
     void acknowledged_notes_survive_faults(Sim sim) {

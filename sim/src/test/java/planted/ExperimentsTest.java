@@ -8,6 +8,7 @@ import searching.Launches;
 
 /** Checks that experiments explain the failures of {@link UnpatternedBugs}, and that shrinking keeps only the fault that matters. */
 @Tag("live")
+@Tag("rotated")
 class ExperimentsTest {
     private static final Launches BUGS = new Launches(UnpatternedBugs.class);
 

@@ -38,6 +38,7 @@ class ReportsTest {
         "ClientBugs, failed_load_is_cached",
         "ClientBugs, harmless_retry_beside_a_wrong_count"
     })
+    @Tag("rotated")
     void report_of_a_run_with_faults(String type, String method) throws Exception {
         check(type, method);
     }

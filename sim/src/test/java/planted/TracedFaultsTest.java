@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Only an untraced run lets simulated threads run the next events themselves. A replay is traced, and must still be the same run. */
 @Tag("live")
+@Tag("rotated")
 class TracedFaultsTest {
     @ParameterizedTest
     @EnumSource(

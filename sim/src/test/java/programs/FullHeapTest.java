@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import searching.Launches;
 
 @Tag("live")
+@Tag("rotated")
 class FullHeapTest {
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {

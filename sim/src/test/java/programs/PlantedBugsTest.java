@@ -17,6 +17,7 @@ import searching.Launches;
 
 /** Checks that some seed finds each planted bug, that its replay is identical, and that the corrected program passes. */
 @Tag("live")
+@Tag("rotated")
 class PlantedBugsTest {
     private static final Launches BUGS = new Launches(PlantedBugs.class);
     private static final List<String> THREADS_OF_JDK = List.of("process reaper", "Attach Listener");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import searching.Launches;
 
 @Tag("live")
+@Tag("rotated")
 class RaceReportsTest {
     private static final String IGNORES_RACES = "races.ignored";
     private static final String IS_HARMFUL = "races.harmful";

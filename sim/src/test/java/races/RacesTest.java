@@ -14,6 +14,7 @@ import searching.Launches;
 
 /** Checks that the search finds each race of {@link RaceSamples}, and that the report names its source lines. */
 @Tag("live")
+@Tag("rotated")
 class RacesTest {
     private static final Launches SAMPLES = new Launches(RaceSamples.class);
 

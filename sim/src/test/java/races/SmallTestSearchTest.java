@@ -14,6 +14,7 @@ import searching.Launches;
 
 /** Checks the schedules that a small test with threads gets by default. */
 @Tag("live")
+@Tag("rotated")
 class SmallTestSearchTest {
     private static final Launches SAMPLES = new Launches(SmallTests.class);
 

@@ -15,6 +15,7 @@ import searching.Launches;
 
 /** Checks which racing reads return older values. */
 @Tag("live")
+@Tag("rotated")
 class StaleReadTest {
     private static final Launches SAMPLES = new Launches(Visibility.class);
 

@@ -33,6 +33,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 
 /** Uses a test as a gate: known findings leave it green, and any other finding turns it red. */
 @Tag("live")
+@Tag("rotated")
 class AcceptedFindingsTest {
     private static final String BUGS = "gate.bugs";
     private static final int SLOW_SEED = 500;

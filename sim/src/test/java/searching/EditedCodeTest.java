@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replays and verifies the plan of a failure after edits of its program, which loses money if it is killed between two writes. */
 @Tag("live")
+@Tag("rotated")
 class EditedCodeTest {
     private static final String TILL = """
             import java.io.*;

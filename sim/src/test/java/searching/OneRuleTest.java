@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A finding fails its test until it is accepted, and a gap is only listed. */
 @Tag("live")
+@Tag("rotated")
 class OneRuleTest {
     private static final Launches SAMPLES = new Launches(RuleSamples.class);
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the sweep, the exhaustive crash test and the analyses of failures through JUnit. */
 @Tag("live")
+@Tag("rotated")
 class SearchTest {
     private static final String HASH = "Trace: .* hash (\\w{16})";
     private static final String PLAN = "-Dsim.plan=(\\S+\\.plan)";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** Checks that {@code -Dsim.stopAt} halts a replay for a debugger, as {@code docs/debugging.md} describes. */
 @Tag("live")
 @Timeout(300)
+@Tag("rotated")
 class StopAtTest {
     private final Launches launches = new Launches(Samples.class);
 

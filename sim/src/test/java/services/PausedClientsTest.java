@@ -115,6 +115,7 @@ class PausedClientsTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void generic_checks_allow_for_the_pauses() {
         assertThat(SAMPLES.failures("correct_workloads")).isEmpty();
     }

@@ -31,6 +31,7 @@ import services.Runs;
 
 /** Tests what a run may look like after one outage. */
 @Tag("live")
+@Tag("rotated")
 class AftermathTest {
     private static final Runs RUNS = new Runs(AftermathTest.class);
     private static final String OUTAGE = "cut-link from=2 to=1 for=7000000000";

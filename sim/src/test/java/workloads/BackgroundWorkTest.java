@@ -25,6 +25,7 @@ import searching.Launches;
 
 /** The second request of a script gets 500 until a listener has handled the first one. */
 @Tag("live")
+@Tag("rotated")
 class BackgroundWorkTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
 

@@ -25,6 +25,7 @@ import searching.Launches;
 
 /** Races the requests of a service whose rows stay right, although its clients see something else. */
 @Tag("live")
+@Tag("rotated")
 class ClientViewRacesTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import searching.Launches;
 
 @Tag("live")
+@Tag("rotated")
 class DenseRunsTest {
     private final Launches samples = new Launches(DenseSamples.class);
 

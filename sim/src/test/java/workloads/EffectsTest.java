@@ -22,6 +22,7 @@ import searching.Launches;
 
 /** Checks the effects of an operation in Java, on a store that the test supplies. */
 @Tag("live")
+@Tag("rotated")
 class EffectsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String IS_FIXED = "effects.fixed";

@@ -35,6 +35,7 @@ import searching.Launches;
 /** Runs a service under faults that responds to every request with the status 200. */
 @Tag("live")
 @SuppressWarnings("AddressSelection") // a machine has one address
+@Tag("rotated")
 class ErrorsWithStatus200Test {
     private static final Launches SAMPLES = new Launches(Samples.class);
 

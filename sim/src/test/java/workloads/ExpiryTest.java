@@ -22,6 +22,7 @@ import services.Runs;
 
 /** Entries that expire are not a leak, and the wait that shows this must not disturb the test. */
 @Tag("live")
+@Tag("rotated")
 class ExpiryTest {
     private static final Runs RUNS = new Runs(ExpiryTest.class);
     private static final List<String> MODES = List.of(

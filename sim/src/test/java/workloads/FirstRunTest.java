@@ -53,6 +53,7 @@ import searching.Launches;
 
 /** Counts the starts of a service until its test has a verdict. */
 @Tag("live")
+@Tag("rotated")
 class FirstRunTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String IS_FIXED = "first-run.fixed";

@@ -44,6 +44,7 @@ import services.Runs;
 
 /** Each generic check has a small client with the bug that it detects, and most have a similar client that must pass. */
 @Tag("live")
+@Tag("rotated")
 class GenericChecksTest {
     private static final Runs RUNS = new Runs(GenericChecksTest.class);
     private static final int TIMEOUT = 500;

@@ -24,6 +24,7 @@ import services.Runs;
 
 /** A script handles cookies, redirects and logins. */
 @Tag("live")
+@Tag("rotated")
 class HttpSessionTest {
     private static final Runs RUNS = new Runs(HttpSessionTest.class);
 

@@ -23,6 +23,7 @@ import services.Runs;
 
 /** A storm is recognized by the sequence of its requests, whichever threads send them. */
 @Tag("live")
+@Tag("rotated")
 class RetryStormTest {
     private static final Runs RUNS = new Runs(RetryStormTest.class);
 

@@ -36,6 +36,7 @@ import searching.Launches;
 
 /** Replays one seed in several jobs, and counts the runs of each job. */
 @Tag("live")
+@Tag("rotated")
 class SavedEffectsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
     private static final String FOLDER = "saved-effects.folder";

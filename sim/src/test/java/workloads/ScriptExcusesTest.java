@@ -33,6 +33,7 @@ import services.Runs;
 
 /** A fault can explain a missing write, a login page or a truncated body. The same response without such a fault is wrong. */
 @Tag("live")
+@Tag("rotated")
 class ScriptExcusesTest {
     private static final Runs RUNS = new Runs(ScriptExcusesTest.class);
 

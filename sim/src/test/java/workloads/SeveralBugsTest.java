@@ -14,6 +14,7 @@ import searching.Launches;
 
 /** One bug must not hide the next from the search. */
 @Tag("live")
+@Tag("rotated")
 class SeveralBugsTest {
     private final Launches samples = new Launches(SeveralBugsSamples.class);
 

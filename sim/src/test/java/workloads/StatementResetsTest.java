@@ -30,6 +30,7 @@ import searching.Launches;
 
 /** A test with too few seeds for a sweep still gets resets between the statements of a request. */
 @Tag("live")
+@Tag("rotated")
 class StatementResetsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
 

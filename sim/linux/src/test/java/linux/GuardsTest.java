@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A program cannot leave the simulation, and does not outlive it. */
 @Tag("live")
 @Isolated
+@Tag("rotated")
 class GuardsTest {
     @BeforeAll
     static void requireTracer() {

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The seed, the faults and the lifecycle of a machine apply to a Linux program. */
 @Tag("live")
+@Tag("rotated")
 class MachineTest {
     @BeforeAll
     static void requireTracer() {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs servers for which Ariadne has no module. */
 @Tag("live")
+@Tag("rotated")
 class ServersTest {
     private static final String NOTES = """
             const fs = require('fs'), notes = fs.openSync('/notes', 'a+');

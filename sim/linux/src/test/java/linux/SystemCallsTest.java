@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the simulated system calls with those of the real kernel. */
 @Tag("live")
+@Tag("rotated")
 class SystemCallsTest {
     @BeforeAll
     static void requireTracer() {

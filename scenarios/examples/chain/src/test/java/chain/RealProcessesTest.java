@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the chain in four real JVMs on loopback, and kills each of them once while three clients work. */
 @Tag("live")
+@Tag("rotated")
 class RealProcessesTest {
     @TempDir
     Path directory;

@@ -26,6 +26,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 
 @Tag("live")
+@Tag("rotated")
 class ClusterTest {
     private static final List<String> KEYS = List.of("a", "b", "c");
 

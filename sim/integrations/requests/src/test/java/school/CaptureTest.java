@@ -34,6 +34,7 @@ import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 
 /** Tests which rows and requests the mode takes from a test. */
 @Tag("live")
+@Tag("rotated")
 class CaptureTest {
     abstract static class Base {
         MockMvc mvc;

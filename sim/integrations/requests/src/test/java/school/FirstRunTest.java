@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The requests are raced in the first run of their tests. */
 @Tag("live")
+@Tag("rotated")
 class FirstRunTest {
     @AfterEach
     void clearProperties() {

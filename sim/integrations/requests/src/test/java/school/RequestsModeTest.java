@@ -33,6 +33,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 @Tag("live")
+@Tag("rotated")
 class RequestsModeTest {
     /** The output of the latest run. */
     private static final ByteArrayOutputStream CONSOLE = new ByteArrayOutputStream();

@@ -15,6 +15,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 @Tag("live")
+@Tag("rotated")
 class RivalsTest {
     /** The service never reads its bookings, so they resemble a log. */
     @RestController

@@ -72,6 +72,7 @@ class KafkaLiveTest {
     }
 
     @SimTest(seeds = 1, hangSeconds = 300)
+    @Tag("rotated")
     void values_includes_the_records_behind_an_abandoned_transaction(Sim sim) {
         Kafka kafka = Kafka.on(sim, "kafka").topic("orders");
         sim.call(() -> {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Tests the bridge with a server that is a plain object, so that no native code is needed. */
 @Tag("live")
+@Tag("rotated")
 class BridgeTest {
     private static final int PORT = 7000;
 

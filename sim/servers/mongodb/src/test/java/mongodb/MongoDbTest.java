@@ -43,7 +43,6 @@ class MongoDbTest {
     }
 
     @SimTest(seeds = 2)
-    @Tag("nightly")
     void no_acknowledged_order_is_lost(Sim sim) {
         MongoDb db = MongoDb.on(sim, "db", "{create: 'orders'}");
         sim.clients(2, client -> client.retry(() -> order(db.url(), client.name())));
@@ -61,6 +60,7 @@ class MongoDbTest {
     }
 
     @SimTest(seeds = 1)
+    @Tag("rotated")
     void the_test_can_query_the_server(Sim sim) {
         MongoDb db = MongoDb.on(sim, "db", SCHEMA);
         String documents = IntStream.range(0, 150)
@@ -75,6 +75,7 @@ class MongoDbTest {
     }
 
     @Test
+    @Tag("rotated")
     void the_trace_shows_commands_and_does_not_change_the_hash() {
         Simulation insert = sim -> MongoDb.on(sim, "db", SCHEMA).command("{insert: 'orders', documents: [{_id: 7}]}");
         List<String> lines = new ArrayList<>();

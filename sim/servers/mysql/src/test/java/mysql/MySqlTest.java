@@ -32,7 +32,6 @@ class MySqlTest extends NeedsMySql {
     private static final String SCHEMA = "create table orders (id int primary key)";
 
     @SimTest(seeds = 2)
-    @Tag("nightly")
     void each_order_is_charged_once(Sim sim) {
         MySql db = MySql.on(sim, "db", Schema.sql("create table charge (order_id int unique)"));
         sim.clients(3, client -> client.retry(() -> charge(db.url(), client.id())));
@@ -48,6 +47,7 @@ class MySqlTest extends NeedsMySql {
     }
 
     @SimTest(seeds = 1)
+    @Tag("rotated")
     void the_test_can_query_the_server(Sim sim) {
         MySql db = MySql.on(sim, "db", Schema.sql(SCHEMA));
         db.execute("insert into orders values (1); insert into orders values (2)");
@@ -83,6 +83,7 @@ class MySqlTest extends NeedsMySql {
     }
 
     @Test
+    @Tag("rotated")
     void a_script_that_fails_ends_the_run_with_its_error() {
         Sim run = Sim.play(
                 sim -> MySql.on(sim, "db", Schema.sql("create tabel t (id int)")), 1, Budget.USUAL, new Trace());
@@ -127,6 +128,7 @@ class MySqlTest extends NeedsMySql {
     }
 
     @Test
+    @Tag("rotated")
     void only_the_step_that_inserts_a_row_has_an_effect() {
         assertThat(Simulator.of(runProgram(new Trace().withSteps()))
                         .schedule()
@@ -154,6 +156,7 @@ class MySqlTest extends NeedsMySql {
     }
 
     @Test
+    @Tag("rotated")
     void the_trace_shows_statements_and_does_not_change_the_hash() {
         List<String> lines = new ArrayList<>();
         Sim traced = runProgram(new Trace(lines::add, new Chronicle()));

@@ -16,9 +16,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the tables that the check of effects receives, and the commits that its report names. */
+@Tag("rotated")
 class StoreTest extends NeedsMySql {
     private static List<String> tables(Sim sim) {
         return Simulator.of(sim).effects().stores.get("db").tables().stream()

@@ -23,10 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example of the guide "Test a service with a database". */
 @NeedsPostgres
+@Tag("rotated")
 class BookShopTest {
     private static void test(Sim sim, String... fixes) {
         JavaProgram program = JavaProgram.of(BookShop.class);

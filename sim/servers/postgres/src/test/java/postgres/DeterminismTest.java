@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every byte of every response is part of a run's hash. {@code -Dpostgres.seeds=100} runs the full comparison. */
 @NeedsPostgres
+@Tag("rotated")
 class DeterminismTest {
     private static final int SEEDS = Integer.getInteger("postgres.seeds", 4);
     private static final Runs MIXED = new Runs(MixedWorkload.class, "run");

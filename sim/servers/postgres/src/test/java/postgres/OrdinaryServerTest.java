@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Tests that the server behaves like an ordinary installation, despite its prepared cluster and the test's session. */
 @NeedsPostgres
+@Tag("rotated")
 class OrdinaryServerTest {
     private static final String KEEPALIVES =
             "# tcp_keepalives_idle = 10; # tcp_keepalives_interval = 2; # tcp_keepalives_count = 5";

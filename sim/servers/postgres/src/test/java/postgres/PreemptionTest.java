@@ -16,9 +16,11 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 
 /** Tests that the requests of two sessions overlap. */
 @NeedsPostgres
+@Tag("rotated")
 class PreemptionTest {
     private static final int ROUNDS = 30;
     private static final String TRANSFER =

@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsPostgres
+@Tag("rotated")
 class ProgramMigrationTest {
     public static final class Migrate {
         public static void main(String[] arguments) throws SQLException {

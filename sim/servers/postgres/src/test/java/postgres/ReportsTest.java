@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Plants the two classic bugs, and checks that they are found, shrunk and explained. */
 @NeedsPostgres
+@Tag("rotated")
 class ReportsTest {
     private static final Schema SCHEMA =
             Schema.resources("db/migration/V1__account.sql", "db/migration/V2__payment.sql");

@@ -22,10 +22,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.postgresql.PGConnection;
 
 /** Tests the server's behaviour as clients and tests observe it. Each seed runs twice, so these tests also check determinism. */
 @NeedsPostgres
+@Tag("rotated")
 class ServerTest {
     private static final Schema SCHEMA = Schema.resources("db/migration/V1__account.sql");
 

@@ -12,9 +12,11 @@ import dev.ariadne.sim.postgres.Schema;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Tests that the test's own statements work in every state of the machine, take no time, and never cause a loss of data. */
 @NeedsPostgres
+@Tag("rotated")
 class TestStatementsTest {
     private static final Schema SCHEMA = Schema.resources("db/migration/V1__account.sql");
     private static final String BALANCE = "select balance from account where id = 1";

@@ -25,10 +25,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fails a run as the check of effects would, and checks which commits the report names. */
 @NeedsPostgres
+@Tag("rotated")
 class WrongCommitsTest {
     private static final Schema SCHEMA =
             Schema.sql("create table payment (request text); create table refund (payment_id int)");

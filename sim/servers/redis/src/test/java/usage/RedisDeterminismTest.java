@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 @NeedsServer
+@Tag("rotated")
 class RedisDeterminismTest {
     /** {@code -Dredis.seeds} raises the number for a longer check. */
     private static final int SEEDS = Integer.getInteger("redis.seeds", 3);

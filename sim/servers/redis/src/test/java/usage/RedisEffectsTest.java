@@ -10,11 +10,13 @@ import dev.ariadne.sim.redis.Redis;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
 /** The check of effects observes Redis through the store that the manual shows. */
 @NeedsServer
+@Tag("rotated")
 class RedisEffectsTest {
     private static void sellBooks(Sim sim, Redis redis) {
         redis.command("HSET", "stock", "book", "100000");

@@ -33,6 +33,7 @@ class ClojureTest {
     @ParameterizedTest
     @MethodSource("testNamespaces")
     @Tag("live")
+    @Tag("rotated")
     void every_test_of_the_namespace_passes(String namespace) {
         require("clojure.test");
         require(namespace);
@@ -63,6 +64,7 @@ class ClojureTest {
     /** Reflection or boxed arithmetic would cost more than the search itself. */
     @Test
     @Tag("live")
+    @Tag("rotated")
     void sources_compile_without_warnings() throws Exception {
         String files = sources("src/main/clojure").stream()
                 .map(file -> "\"" + file.toString().replace('\\', '/') + "\"")

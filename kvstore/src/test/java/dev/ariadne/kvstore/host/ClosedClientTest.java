@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a closed client leaves no request, connection or thread behind. */
 @OnMachine
+@Tag("rotated")
 class ClosedClientTest extends KvNodeFixture {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Put PUT = new Put(KEY, KEY);

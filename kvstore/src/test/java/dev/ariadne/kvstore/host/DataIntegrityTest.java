@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node notices wrong or missing data, and shows its format. */
 @OnMachine
+@Tag("rotated")
 class DataIntegrityTest extends KvNodeFixture {
     @BeforeEach
     void use_default_timing() {

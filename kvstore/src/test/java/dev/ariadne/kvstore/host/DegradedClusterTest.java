@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends requests to a cluster of three nodes in which node 3 is down. */
 @OnMachine
+@Tag("rotated")
 class DegradedClusterTest extends KvNodeFixture {
     @BeforeEach
     void start_three_nodes_and_stop_one() throws Exception {

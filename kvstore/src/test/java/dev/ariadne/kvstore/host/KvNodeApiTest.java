@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code /v1/} routes on real nodes. */
 @OnMachine
+@Tag("rotated")
 class KvNodeApiTest extends KvNodeFixture {
     @Test
     void range_is_the_same_on_every_node_and_a_watch_continues_after_it() throws Exception {

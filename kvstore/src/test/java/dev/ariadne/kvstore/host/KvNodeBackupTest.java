@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups, and clusters that are restored from them. */
 @OnMachine
+@Tag("rotated")
 class KvNodeBackupTest extends KvNodeFixture {
     @Test
     void restored_cluster_has_the_data_of_the_backup() throws Exception {

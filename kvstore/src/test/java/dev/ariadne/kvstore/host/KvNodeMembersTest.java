@@ -8,10 +8,12 @@ import dev.ariadne.sim.junit.OnMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adding, moving and removing real nodes, and rejecting nodes that must not join. */
 @OnMachine
+@Tag("rotated")
 class KvNodeMembersTest extends KvNodeFixture {
     private static final String NOT_JOINED = "\"joined\":false";
 

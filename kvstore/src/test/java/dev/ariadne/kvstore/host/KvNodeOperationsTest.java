@@ -15,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Condition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Monitoring, limits and graceful shutdown of real nodes. */
 @OnMachine
+@Tag("rotated")
 class KvNodeOperationsTest extends KvNodeFixture {
     private static final Pattern LEADER = Pattern.compile("\"leader\":(\\d)");
 

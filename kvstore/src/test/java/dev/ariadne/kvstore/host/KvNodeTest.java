@@ -19,10 +19,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests real nodes through their HTTP API. */
 @OnMachine
+@Tag("rotated")
 class KvNodeTest extends KvNodeFixture {
     @Test
     void any_node_serves_everything() throws Exception {

@@ -13,10 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node whose disk lacks data that it has acknowledged reports this and refuses to start. */
 @OnMachine
+@Tag("rotated")
 class OldDiskTest extends KvNodeFixture {
     @Test
     void old_copy_of_a_directory_is_rejected_and_the_cluster_continues() throws Exception {

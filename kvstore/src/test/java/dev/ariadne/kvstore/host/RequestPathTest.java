@@ -32,10 +32,12 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the requests of the Java clients reach the leader, and how they end if they cannot. */
 @OnMachine
+@Tag("rotated")
 class RequestPathTest extends KvNodeFixture {
     private static final Put PUT = new Put(Bytes.utf8("k"), Bytes.utf8("v"));
     private static final Outcome BUSY = new Outcome.Refused(KvReply.Reason.BUSY);

@@ -40,10 +40,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests nodes with TLS and authentication, against both valid and invalid credentials. */
 @OnMachine
+@Tag("rotated")
 class SecureNodesTest extends KvNodeFixture {
     private static final String USER = "0123456789abcdef-user";
     private static final String ADMIN = "0123456789abcdef-admin";

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("live")
 @OnMachine
+@Tag("rotated")
 class NodeLoopTest {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("live")
 @OnMachine
+@Tag("rotated")
 class PendingConnectionsTest {
     @Test
     void connection_without_a_timely_handshake_is_closed() {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("live")
+@Tag("rotated")
 class RosterTest extends TransportFixture {
     private static final Roster ROSTER = new Roster(SELF, 8080, MEMBERSHIP);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("live")
 @OnMachine
+@Tag("rotated")
 class TcpClusterTest {
     private static final NodeId FOUR = NodeId.of(4);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("live")
+@Tag("rotated")
 class TcpTransportMembersTest extends TransportFixture {
     private static final NodeId THREE = NodeId.of(3);
     private static final NodeId NINE = NodeId.of(9);

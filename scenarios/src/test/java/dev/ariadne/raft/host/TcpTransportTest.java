@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("live")
+@Tag("rotated")
 class TcpTransportTest extends TransportFixture {
     private static final Handshake HELLO = new Handshake(PEER, ONE, 0, 0);
 

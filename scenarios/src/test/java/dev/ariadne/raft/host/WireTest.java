@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a transport that uses TLS. */
 @Tag("live")
+@Tag("rotated")
 class WireTest extends TransportFixture {
     private TestAuthority ours;
 

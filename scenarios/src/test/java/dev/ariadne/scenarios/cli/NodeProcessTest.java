@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks how the process of a node ends. */
+@Tag("rotated")
 class NodeProcessTest {
     private static final int CANNOT_RUN = 1;
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands for a node's stored data: wal, snapshot, backup and restore. */
 @Tag("live")
+@Tag("rotated")
 class StoredDataTest {
     private static final int DAMAGED = 1;
     private static final int USAGE = 2;

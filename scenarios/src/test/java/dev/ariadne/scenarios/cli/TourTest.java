@@ -28,6 +28,7 @@ class TourTest {
     /** The first tour creates the {@link ClassArchive}, so the replay also shows that the archive does not change the hash. */
     @Test
     @Tag("live")
+    @Tag("rotated")
     void tour_finds_the_bug_replays_it_and_passes_after_the_fix(@TempDir Path archives) throws IOException {
         System.setProperty("ariadne.archives", archives.toString());
         List<ProcessHandle> others = ProcessHandle.current().children().toList();

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** If the agent cannot run, a command that needs machines prints one sentence and no result. A replay first describes its plan. */
 @Tag("live")
+@Tag("rotated")
 class UnsupportedSystemTest {
     @TempDir
     Path folder;

@@ -19,6 +19,7 @@ class ChainExampleTest {
     /** With this bug, the head acknowledges a client's latest request when an earlier one commits. */
     @Test
     @Tag("live")
+    @Tag("rotated")
     void the_report_of_an_early_acknowledgement_is_short_and_shows_that_message(@TempDir Path directory)
             throws Exception {
         String condition = "state.sessions.get(entry.client()).seq() == entry.seq()";

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs short plans on real etcd servers. Without etcd, the tests are skipped unless {@code -Dservers.required=true} is given. */
 @Tag("live")
+@Tag("rotated")
 class EtcdTest {
     /** Client 0 reads from a server that is cut off, after client 1 has overwritten the key on the other servers. */
     private static final String READ_FROM_MINORITY = """

@@ -151,6 +151,7 @@ class DemoPageTest {
     }
 
     @Test
+    @Tag("rotated")
     void form_keeps_every_byte_and_each_button_responds_inside_the_window() throws Exception {
         NeedsBrowser.check();
         try (Browser browser =
@@ -189,6 +190,7 @@ class DemoPageTest {
     }
 
     @Test
+    @Tag("rotated")
     void open_page_follows_a_restart_whose_plan_starts_with_the_stored_members() throws Exception {
         NeedsBrowser.check();
         BlockingQueue<DemoSample> samples = new LinkedBlockingQueue<>();
@@ -320,6 +322,7 @@ class DemoPageTest {
     }
 
     @Test
+    @Tag("rotated")
     void page_is_self_contained_and_rejects_cross_origin_commands() throws Exception {
         HttpResponse<String> page = request("GET", "", "");
         assertThat(page.statusCode()).isEqualTo(200);

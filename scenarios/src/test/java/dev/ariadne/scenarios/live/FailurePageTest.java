@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the HTML page of a run in a browser. */
 @Tag("live")
 @Timeout(300)
+@Tag("rotated")
 class FailurePageTest {
     private static final List<Integer> WIDTHS = List.of(390, 1280, 2560);
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * behave like the simulated ones.
  */
 @Tag("live")
+@Tag("rotated")
 class KillTest {
     private static final int CLIENTS = 12;
     private static final int MORE = 100;

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 @Tag("live")
+@Tag("rotated")
 class HungDiskLogTest {
     @SimTest(seeds = 1, hangSeconds = 300)
     void leader_logs_its_hung_disk_its_resignation_and_the_recovery(Sim sim) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the store's Java clients against nodes on other machines. */
 @Tag("live")
+@Tag("rotated")
 class JavaClientsTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Put PUT = new Put(KEY, KEY);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Checks which replicas stop or report ready when their digests differ. */
 @Tag("live")
+@Tag("rotated")
 class ReplicaDigestTest {
     /** The settings of a node, which differ in their digest function. */
     private enum Digest implements UnaryOperator<Replica.Builder<Tally, Integer>> {

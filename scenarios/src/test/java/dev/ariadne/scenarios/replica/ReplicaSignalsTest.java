@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Checks that a degraded replica does not look healthy, either to its operator or to its leader. */
 @Tag("live")
+@Tag("rotated")
 class ReplicaSignalsTest {
     @SimTest(seeds = 1)
     void leader_is_not_ready_while_its_followers_cannot_write(Sim sim) {

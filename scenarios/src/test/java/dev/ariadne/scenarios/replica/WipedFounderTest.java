@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 
 /** A cluster has grown from one node to three, so its founder has no other address to query when it starts. */
 @Tag("live")
+@Tag("rotated")
 class WipedFounderTest {
     @SimTest(seeds = 1)
     void wiped_founder_does_not_start_while_a_member_can_reach_it(Sim sim) {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Replays the plans with which the scenario {@code node} has found bugs in the store. */
 @Tag("live")
+@Tag("rotated")
 class NodeRegressionTest {
     @TestFactory
     Stream<DynamicTest> fixed_bug_stays_fixed() {

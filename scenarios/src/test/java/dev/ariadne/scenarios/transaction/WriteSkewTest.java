@@ -36,12 +36,14 @@ class WriteSkewTest {
 
     @SimTest(seeds = 20)
     @Tag("live")
+    @Tag("rotated")
     void a_store_that_checks_reads_is_strictly_serializable(Sim sim) {
         run(sim, true, ConsistencyModel.STRICT_SERIALIZABLE);
     }
 
     @SimTest(seeds = 20)
     @Tag("live")
+    @Tag("rotated")
     void store_without_read_checks_provides_snapshot_isolation(Sim sim) {
         run(sim, false, ConsistencyModel.STRONG_SNAPSHOT_ISOLATION);
     }

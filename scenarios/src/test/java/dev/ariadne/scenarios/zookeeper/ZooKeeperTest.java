@@ -91,6 +91,7 @@ class ZooKeeperTest {
     /** Maven downloads ZooKeeper on the first run. */
     @Test
     @Tag("live")
+    @Tag("rotated")
     void an_ensemble_survives_the_isolation_of_its_leader() {
         Plan plan = new Plan(
                 ZooKeeper.NAME,

@@ -19,6 +19,7 @@ import searching.Launches;
 
 /** If the agent cannot be installed, everything that needs a machine fails with the same sentence, and other tests still run. */
 @Tag("live")
+@Tag("rotated")
 class UnsupportedPlatformTest {
     private static final String RESULT = "result: ";
 

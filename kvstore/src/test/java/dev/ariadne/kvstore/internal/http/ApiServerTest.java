@@ -223,6 +223,7 @@ class ApiServerTest implements EmptyBackend {
     @Test
     @Tag("live")
     @OnMachine
+    @Tag("rotated")
     void client_that_sends_an_oversized_body_can_still_read_the_error() throws IOException {
         for (String form : new String[] {"Content-Length: 9000000", "Transfer-Encoding: chunked"}) {
             Client client = new Client();

@@ -61,6 +61,7 @@ class CheckCommandTest extends CheckFixture {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void default_budget_grows_with_the_history() throws IOException {
         String hard = "{:process %d :type :invoke :f :add :value 1}".repeat(3) + "{:process 9 :type :invoke :f :read}"
                 + "{:process %d :type :ok :f :add :value 1}".repeat(3) + "{:process 9 :type :ok :f :read :value %d}\n";
@@ -214,6 +215,7 @@ class CheckCommandTest extends CheckFixture {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void verdict_is_printed_even_if_the_explanation_runs_out_of_memory() throws Exception {
         StringBuilder history = new StringBuilder();
         for (int value = 0; value < 30_000; value++) {

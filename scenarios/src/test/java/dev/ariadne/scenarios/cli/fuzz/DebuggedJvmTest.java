@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a replay halts for a debugger, as {@code docs/debugging.md} describes. */
 @Tag("live")
+@Tag("rotated")
 class DebuggedJvmTest {
     private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
 

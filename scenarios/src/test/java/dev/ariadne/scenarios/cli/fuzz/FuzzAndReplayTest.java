@@ -49,6 +49,7 @@ class FuzzAndReplayTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void continuation_of_a_scenario_keeps_the_earlier_trace_and_has_other_faults() {
         Plan parent = Scenario.CRASHES.plan(1);
         Plan child = Scenario.CRASHES.continuation(RunSpec.continuing(parent, new Reseed(MIDDLE, 1)));
@@ -71,6 +72,7 @@ class FuzzAndReplayTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void replay_keeps_only_the_selected_faults() {
         assertThat(ariadne("replay crashes --seed 1 --faults 2")).isZero();
         assertThat(out.toString()).containsOnlyOnce("FAULT ").contains("with 1 fault and");
@@ -80,6 +82,7 @@ class FuzzAndReplayTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void replay_shows_a_second_run_on_its_page() throws IOException {
         String page = folder.resolve("run.html").toString();
         assertThat(ariadne("replay crashes --seed 1 --faults 2 --html %s --without 1", page))
@@ -106,6 +109,7 @@ class FuzzAndReplayTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void crash_at_every_disk_call_follows_a_run_without_faults_with_runs_of_one_crash() {
         CommandLine fuzz = new CommandLine(new FuzzCommand());
         fuzz.parseArgs("--crash-at-every-disk-call", "--jobs", "1");

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs generated scripts on a loop-mounted image and on the model. The property {@code sim.disk.scripts} sets the number of scripts. */
 @Tag("live")
+@Tag("rotated")
 class RealFileSystemTest {
     private static final int SCRIPTS = Integer.getInteger("sim.disk.scripts", 150);
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Runs on a machine, because the simulated daemon exists only there. No test starts a server. */
 @OnMachine
 @Tag("live")
+@Tag("rotated")
 class ComposeFileTest {
     @Test
     void services_follow_their_dependencies_and_profiles() throws IOException {

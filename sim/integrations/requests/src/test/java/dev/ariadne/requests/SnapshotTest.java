@@ -108,6 +108,7 @@ class SnapshotTest {
 
         @OnMachine
         @Test
+        @Tag("rotated")
         void restores_large_objects_partitions_and_inherited_tables(Sim sim) throws Exception {
             DataSource source =
                     new DriverManagerDataSource(Postgres.on(sim, "db").url(), "postgres", "");
@@ -154,6 +155,7 @@ class SnapshotTest {
 
         @OnMachine
         @Test
+        @Tag("rotated")
         void restores_years_and_further_databases(Sim sim) throws Exception {
             String url = MySql.on(sim, "db").url();
             DataSource source = new DriverManagerDataSource(url + "?allowMultiQueries=true", "app", "");

@@ -55,6 +55,7 @@ class ServerConnectionsTest {
 
     @Test
     @Tag("live")
+    @Tag("rotated")
     void context_outside_a_simulation_is_rejected() {
         assertThatThrownBy(() -> customize(Map.of())).hasMessageContaining("needs a simulation");
     }
@@ -63,6 +64,7 @@ class ServerConnectionsTest {
     @Tag("live")
     @OnMachine
     @EnabledIf(value = "hasServers", disabledReason = "PostgreSQL or Redis is not installed")
+    @Tag("rotated")
     void properties_name_the_servers_and_keep_the_options_of_the_driver() {
         ConfigurableEnvironment environment = customize(Map.of(
                 "spring.datasource.url",

@@ -21,6 +21,7 @@ import programs.LibraryUsers;
 
 /** Runs a seed that spends its time in a library, in JVMs that number their code sites and static slots differently. */
 @Tag("live")
+@Tag("rotated")
 class CachedRunTest {
     @Test
     void a_seed_is_the_same_with_an_empty_a_full_a_corrupt_and_a_rejected_cache(@TempDir Path folder) throws Exception {

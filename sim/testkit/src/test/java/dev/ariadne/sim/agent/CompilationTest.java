@@ -10,6 +10,7 @@ import programs.Synchronizing;
 
 /** Checks that HotSpot's client compiler accepts rewritten code. A method that it rejects stays in the interpreter without any message. */
 @Tag("live")
+@Tag("rotated")
 class CompilationTest {
     @Test
     void initialization_checks_and_synchronized_code_are_compiled() throws Exception {

@@ -22,6 +22,7 @@ import programs.Signer;
 
 /** Reading from a signed jar loads the JDK's security classes. They must be rewritten even if the rewriter of a program is the first reader. */
 @Tag("live")
+@Tag("rotated")
 class SignedJarTest {
     private static final String STORE = "-keystore keys.p12 -storepass password ";
 

@@ -26,6 +26,7 @@ import programs.ThreadCases;
 
 /** Checks that the real computer and its JVM do not affect simulated machines. */
 @Tag("live")
+@Tag("rotated")
 class SurroundingsTest {
     /** A new network namespace has only the loopback interface. */
     private static final List<String> NO_ROUTE =

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("live")
 @OnMachine
+@Tag("rotated")
 class LoadGeneratorTest {
     @Test
     void each_request_gets_one_response() throws IOException {

@@ -58,6 +58,7 @@ class DeterminismTest {
     @ParameterizedTest
     @ValueSource(longs = {50, 100})
     @Tag("live")
+    @Tag("rotated")
     void running_storage_jobs_early_or_late_does_not_change_the_run(long percent) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Plan plan = Scenario.SWARM.plan(seed);

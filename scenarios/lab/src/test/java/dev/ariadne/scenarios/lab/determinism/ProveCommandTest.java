@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("live")
+@Tag("rotated")
 class ProveCommandTest {
     @Test
     void unsupported_system_ends_the_command_with_one_sentence() throws Exception {

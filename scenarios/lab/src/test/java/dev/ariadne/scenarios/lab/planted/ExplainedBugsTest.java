@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that the report and the page of a failure name its cause, with the saved plans of ten kinds of planted bugs.
  */
 @Tag("live")
+@Tag("rotated")
 class ExplainedBugsTest {
     private static final int EVENTS_MAX = 30;
 

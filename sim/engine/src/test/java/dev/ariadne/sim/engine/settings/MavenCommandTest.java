@@ -65,6 +65,7 @@ class MavenCommandTest {
 
     @Test
     @Tag("live") // reads the whole class path
+    @Tag("rotated")
     void replay_omits_a_credential_that_no_file_names() {
         String unused = new StringBuilder("5x4q-3z2y=nekot.rennacs").reverse().toString();
         List<String> arguments = List.of("-D" + unused, "-Dnamed.token=a", "-Dcomputed." + unused.substring(8));

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each {@link Images} of these tests stands for a new JVM. */
 @Tag("live")
+@Tag("rotated")
 class ImagesTest {
     @TempDir
     Path folder;

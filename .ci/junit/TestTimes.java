@@ -9,34 +9,54 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Appends the CPU-seconds, the real seconds, the module and the name of each test class to the file that the property
- * {@code tests.times} names. The CPU time includes all threads of the JVM, and the child processes that have ended.
- * Classes that start while another class runs, such as the fixtures of a nested launcher, count as part of that class.
+ * Measures each test class and each test method, in the files {@code classes.tsv} and {@code methods.tsv} of the folder that the property
+ * {@code tests.times} names. A line has the CPU-seconds, the real seconds, the module and the name. The CPU time includes all threads of the
+ * JVM, and the child processes that have ended. The fixtures of a nested launcher count as part of the test that runs them.
  */
-public final class TestClassTimes implements TestExecutionListener {
-    private record Start(TestClassTimes listener, TestIdentifier test, String name, double cpuSeconds, long nanos) {}
+public final class TestTimes implements TestExecutionListener {
+    private record Start(TestTimes listener, TestIdentifier test, String name, double cpuSeconds, long nanos) {}
 
     private static final double TICKS_PER_SECOND = 100;
 
     /** Removing the property switches off the copies of this class in child JVMs and on simulated machines. */
-    private static final String FILE = System.clearProperty("tests.times");
+    private static final String FOLDER = System.clearProperty("tests.times");
 
-    private static final AtomicReference<Start> running = new AtomicReference<>();
+    private static final AtomicReference<Start> runningClass = new AtomicReference<>();
+    private static final AtomicReference<Start> runningMethod = new AtomicReference<>();
 
     @Override
     public void executionStarted(TestIdentifier test) {
-        if (FILE != null && running.get() == null && test.getSource().orElse(null) instanceof ClassSource source) {
-            running.compareAndSet(null, new Start(this, test, source.getClassName(), cpuSeconds(), System.nanoTime()));
+        if (FOLDER == null) {
+            return;
+        }
+        TestSource source = test.getSource().orElse(null);
+        if (source instanceof ClassSource type) {
+            start(runningClass, test, type.getClassName());
+        } else if (source instanceof MethodSource method) {
+            start(runningMethod, test, method.getClassName() + "#" + method.getMethodName());
         }
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        finish(runningMethod, test, "methods.tsv");
+        finish(runningClass, test, "classes.tsv");
+    }
+
+    private void start(AtomicReference<Start> running, TestIdentifier test, String name) {
+        if (running.get() == null) {
+            running.compareAndSet(null, new Start(this, test, name, cpuSeconds(), System.nanoTime()));
+        }
+    }
+
+    private void finish(AtomicReference<Start> running, TestIdentifier test, String file) {
         Start start = running.get();
         if (start == null || !start.listener().equals(this) || !start.test().equals(test)) {
             return;
@@ -50,7 +70,7 @@ public final class TestClassTimes implements TestExecutionListener {
                 Path.of("").toAbsolutePath().getFileName(),
                 start.name());
         try {
-            Files.writeString(Path.of(FILE), line, CREATE, APPEND);
+            Files.writeString(Path.of(FOLDER, file), line, CREATE, APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
