@@ -43,6 +43,9 @@ class CostlySearchTest {
     /** This property has the CPU time at which the job began. Because of its prefix, a new value does not invalidate the saved progress. */
     private static final String START = "user.job.start";
 
+    /** This property makes each run take a second. It has the same prefix. */
+    private static final String IS_SLOW = "user.job.slow";
+
     private static final String IS_FIXED = "costly.fixed";
 
     @EnabledIf(Launches.IS_LAUNCHED)
@@ -70,7 +73,13 @@ class CostlySearchTest {
             }
         }
 
+        /** A declared cost takes no time, but a test of a deadline needs runs that exceed it. */
+        private static void delayIfSlow() {
+            Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(Boolean.getBoolean(IS_SLOW) ? 1 : 0));
+        }
+
         private static Machine partner(Sim sim, int bootWork) {
+            delayIfSlow();
             Machine partner = sim.server("partner", () -> {
                         System.out.println("started");
                         serve(id -> {});
@@ -124,6 +133,7 @@ class CostlySearchTest {
         }
 
         private static List<String> shop(Sim sim, int bootWork, Faults faults) {
+            delayIfSlow();
             List<String> ledger = new ArrayList<>();
             sim.server("bank", () -> serve(ledger::add)).readyOnPort(80);
             Machine shop = sim.server(
@@ -171,13 +181,6 @@ class CostlySearchTest {
                     sim.seed() > 1 || Simulator.of(sim).plan().faults().isEmpty(),
                     "the first random seed must leave the bug to the sweep");
             assertThat(ledger).filteredOn(entry -> entry.startsWith("charge")).doesNotHaveDuplicates();
-        }
-
-        @SimTest(seeds = 8)
-        void outlasts_a_second(Sim sim) {
-            Deadline end = Deadline.after(Duration.ofSeconds(1));
-            correct(sim);
-            Uninterruptibles.sleepUninterruptibly(end.left());
         }
 
         private static int countRun() {
@@ -263,20 +266,23 @@ class CostlySearchTest {
         String replayed =
                 LAUNCHES.report("charges_twice", "shrink=0", "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", report));
         assertThat(replayed).contains(Launches.find("(hash \\p{XDigit}{16})", report));
-        assertThat(LAUNCHES.report("charges_twice", "cpu=1s", "shrink=0", "progress=" + folder))
+        System.setProperty(IS_SLOW, "true");
+        assertThat(LAUNCHES.report("charges_twice", "time=1s", "shrink=0", "progress=" + folder))
                 .contains("duplicate");
     }
 
     @Test
     void no_further_seed_starts_after_the_deadline() throws IOException {
-        assertThat(LAUNCHES.failures("outlasts_a_second", "time=1s")).isEmpty();
-        assertThat(LAUNCHES.summary("outlasts_a_second")).contains("1 seed passed", "The search omitted 7 seeds");
+        System.setProperty(IS_SLOW, "true");
+        assertThat(LAUNCHES.failures("correct", "time=1s")).isEmpty();
+        assertThat(LAUNCHES.summary("correct")).contains("1 seed passed", "The search omitted 7 seeds");
     }
 
     @AfterEach
     void clearProperties() {
         System.clearProperty(RUNS);
         System.clearProperty(START);
+        System.clearProperty(IS_SLOW);
         System.clearProperty(IS_FIXED);
     }
 
@@ -335,6 +341,7 @@ class CostlySearchTest {
 
     @Test
     void job_that_has_time_for_one_seed_injects_a_fault() {
+        System.setProperty(IS_SLOW, "true");
         assertThat(LAUNCHES.failures("can_only_be_killed", "time=1s", "dense=false"))
                 .isEmpty();
     }
