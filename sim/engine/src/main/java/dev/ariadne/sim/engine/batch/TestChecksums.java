@@ -70,8 +70,12 @@ final class TestChecksums {
 
     private void addSetting(String name, String value) {
         if (!OF_JOB.matcher(name).matches()) {
-            settings.merge(CONSTANT + (char) name.length() + name, value, String::concat);
+            settings.merge(constantOf(name), value, String::concat);
         }
+    }
+
+    static String constantOf(String name) {
+        return CONSTANT + (char) name.length() + name;
     }
 
     /** Returns the checksum of a jar or a folder of classes, and of the settings that those classes name. */
@@ -116,12 +120,12 @@ final class TestChecksums {
     private void addSettings(Path file, String name, Hasher hasher) throws IOException {
         if (name.endsWith(".class") && !SharedClasses.contains(name)) {
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            hasher.putUnencodedChars(settingsIn(text).toString());
+            hasher.putUnencodedChars(settingsIn(text, settings).toString());
         }
     }
 
     /** Scans a class file once, because a search for each setting would take seconds in a project with thousands of classes. */
-    private SortedMap<String, String> settingsIn(String text) {
+    static SortedMap<String, String> settingsIn(String text, Map<String, String> settings) {
         SortedMap<String, String> named = new TreeMap<>();
         for (int start = text.indexOf(CONSTANT); start >= 0; start = text.indexOf(CONSTANT, start + 1)) {
             int lengthAt = start + CONSTANT.length();

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -76,17 +75,17 @@ class FindingIdTest {
 
     @Test
     void lost_data_differs_from_duplicated_or_stale_data() {
+        record Compared(Object expected, Object actual) {}
         assertSeparates(
-                events -> assertEquals(List.of("event-0", "event-2"), events),
-                List.of("event-0"),
-                List.of("event-2"),
-                List.of("event-0", "event-2", "event-2"));
+                events -> assertEquals(events.expected(), events.actual()),
+                new Compared(List.of("event-0", "event-2"), List.of("event-0")),
+                new Compared(List.of("event-0", "event-12"), List.of("event-0")),
+                new Compared(List.of("event-0", "event-2"), List.of("event-0", "event-2", "event-2")));
         assertSeparates(
-                (Map<String, Integer> stored) ->
-                        assertThat(new TreeMap<>(stored)).isEqualTo(new TreeMap<>(Map.of("key-0", 1, "key-2", 2))),
-                Map.of("key-0", 1),
-                Map.of("key-2", 2),
-                Map.of("key-0", 1, "key-2", 1));
+                pairs -> assertThat(pairs.actual()).isEqualTo(pairs.expected()),
+                new Compared(Map.of("key-0", 1, "key-2", 2), Map.of("key-0", 1)),
+                new Compared(Map.of("key-0", 1, "key-12", 2), Map.of("key-0", 1)),
+                new Compared(Map.of("key-0", 1, "key-2", 2), Map.of("key-0", 1, "key-2", 1)));
     }
 
     @Test
