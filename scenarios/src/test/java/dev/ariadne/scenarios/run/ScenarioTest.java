@@ -11,11 +11,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Runs the whole corpus in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more seeds. */
 @Tag("fuzz")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ScenarioTest {
 
     private static final SeedCorpus CORPUS = SeedCorpus.read(SeedCorpus.fileOfCheckout());
@@ -27,19 +31,23 @@ class ScenarioTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> production() throws IOException {
-        return withEveryRequest(ProductionScenario.STORE_NAME);
+    Stream<DynamicTest> production() {
+        return BATCHES.onMachines(new ProductionScenario(ProductionScenario.STORE_NAME), CORPUS);
     }
 
     @TestFactory
-    Stream<DynamicTest> production_replica() throws IOException {
-        return withEveryRequest(ProductionScenario.REPLICA_NAME);
+    Stream<DynamicTest> production_replica() {
+        return BATCHES.onMachines(new ProductionScenario(ProductionScenario.REPLICA_NAME), CORPUS);
     }
 
-    private static Stream<DynamicTest> withEveryRequest(String name) throws IOException {
+    /** A seed on machines may reach other requests on another JDK, which must not fail a user's {@code mvn test}. */
+    @Tag("live")
+    @Order(Integer.MAX_VALUE)
+    @TestFactory
+    Stream<DynamicTest> production_seeds_complete_every_request() throws IOException {
         return Stream.concat(
-                BATCHES.onMachines(new ProductionScenario(name), CORPUS),
-                BATCHES.reaches(name, RequestCoverage.of(name)));
+                BATCHES.reaches(ProductionScenario.STORE_NAME, RequestCoverage.of(ProductionScenario.STORE_NAME)),
+                BATCHES.reaches(ProductionScenario.REPLICA_NAME, RequestCoverage.of(ProductionScenario.REPLICA_NAME)));
     }
 
     @TestFactory
