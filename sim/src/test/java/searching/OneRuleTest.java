@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A finding fails its test until it is accepted, and a gap is only listed. */
 @Tag("live")
-@Tag("rotated")
 class OneRuleTest {
     private static final Launches SAMPLES = new Launches(RuleSamples.class);
 
@@ -47,6 +46,7 @@ class OneRuleTest {
             optional_check_is_requested                   | Busy loop
             optional_check_in_a_strict_test               | Busy loop
             """)
+    @Tag("rotated")
     void finding_fails_the_test_until_it_is_accepted(String test, String text) {
         assertThat(failures(test, /* accepts= */ false))
                 .singleElement()

@@ -33,7 +33,6 @@ import searching.Launches;
 
 /** Each sample has wrong data that version 0.7.0 reported under another ID. The entries that it wrote must still accept that data. */
 @Tag("live")
-@Tag("rotated")
 class FormerDataFindingsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
 

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs servers for which Ariadne has no module. */
 @Tag("live")
-@Tag("rotated")
 class ServersTest {
     private static final String NOTES = """
             const fs = require('fs'), notes = fs.openSync('/notes', 'a+');
@@ -60,6 +59,7 @@ class ServersTest {
     }
 
     @SimTest(seeds = 2, reachAll = true)
+    @Tag("rotated")
     void a_node_service_that_does_not_sync_loses_a_note(Sim sim) {
         sim.sometimes("a note is lost", !lostNotes(sim, "").isEmpty());
     }
@@ -99,6 +99,7 @@ class ServersTest {
     }
 
     @SimTest(seeds = 1)
+    @Tag("rotated")
     void sentinels_promote_a_redis_replica_that_has_the_data(Sim sim) {
         JavaProgram redis = Linux.program("redis-server");
         Machine primary = sim.server("primary", redis, "--protected-mode no").readyOnPort(6379);
