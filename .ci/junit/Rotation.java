@@ -5,11 +5,13 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
- * Divides the test methods that have both tags {@code live} and {@code rotated} into three shares, and keeps the share that the property
+ * Divides the test methods that have both tags {@code live} and {@code rotated} into four shares, and keeps the share that the property
  * {@code tests.share} selects. Without that property, all tests run. A test of {@code mvn test} is never omitted, because it is not live.
  */
 public final class Rotation implements PostDiscoveryFilter {
-    private static final int SHARES = 3;
+    /** More shares delay a failure by more commits. With fewer, {@code .ci/run} exceeds the budget that it prints. */
+    private static final int SHARES = 4;
+
     private static final Long SHARE = Long.getLong("tests.share");
 
     @Override
