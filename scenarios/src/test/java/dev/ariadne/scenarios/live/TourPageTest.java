@@ -38,7 +38,7 @@ class TourPageTest {
             Files.writeString(other, "otherCode();\n".repeat(100));
         }
 
-        Process tour = Jvms.of(Main.class, "tour", "-Dsim.failures=1", "-Dsim.threads=1")
+        Process tour = Jvms.of(Main.class, "tour")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
