@@ -14,6 +14,9 @@ public interface ProcessListener extends ThreadListener {
      */
     boolean threadDied(SimThread thread, Throwable thrown, boolean isMain, boolean failsRun);
 
+    /** Is called for a thread that the simulator has started in a running process, such as the thread of a workload. */
+    void taskBegan(SimThread thread);
+
     /** Is called for every thread, even after {@link #threadDied}. */
     void threadEnded(SimThread thread);
 

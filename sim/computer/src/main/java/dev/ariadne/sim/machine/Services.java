@@ -6,6 +6,7 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.process.MachineHooks;
 import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.thread.FrozenTime;
+import dev.ariadne.sim.thread.SimThread;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -105,9 +106,12 @@ public final class Services {
 
     /** Starts a thread in the running process of a machine. */
     public static void startThread(Machine machine, String name, Task task) {
-        ProcessControl.run(
-                machine.machines().world(),
-                () -> Objects.requireNonNull(machine.lastProcess()).startTask(name, task));
+        MachineProcess process = Objects.requireNonNull(machine.lastProcess());
+        Task reported = () -> {
+            SimThread.simulate(() -> process.listener().taskBegan(RunningProcess.currentThread()));
+            task.run();
+        };
+        ProcessControl.run(machine.machines().world(), () -> process.startTask(name, reported));
     }
 
     /** Completes a machine's boot, and returns the means to run its threads in frozen time. The result is null if the machine is down. */

@@ -8,9 +8,12 @@ import dev.ariadne.sim.machine.Failures;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.ProcessListener;
 import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.thread.Handler;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,6 +36,8 @@ final class ProcessAlarms implements ProcessListener {
     private final PeriodicTasks periodicTasks;
     private final ProgramAssertions assertions;
     private final MissingTimeouts missingTimeouts = new MissingTimeouts();
+    /** The live threads that the simulator has started. The test relies on their code, so no handler excuses their exceptions. */
+    private final List<SimThread> tasks = new ArrayList<>();
 
     ProcessAlarms(ProgramChecks run, RunningProcess process) {
         this.run = run;
@@ -129,7 +134,13 @@ final class ProcessAlarms implements ProcessListener {
     }
 
     @Override
+    public void taskBegan(SimThread thread) {
+        tasks.add(thread);
+    }
+
+    @Override
     public void threadEnded(SimThread thread) {
+        tasks.remove(thread);
         deadThreads.ended(thread);
     }
 
@@ -150,6 +161,24 @@ final class ProcessAlarms implements ProcessListener {
         return thrown instanceof AssertionError && SwallowedAssertions.isOfTest(thrown, isTestClass);
     }
 
+    /**
+     * Returns whether the program expects an exception, because it passes it to a handler. A test installs a default handler in order to observe an
+     * exception, but the default handler of a server usually logs the exceptions of all threads.
+     */
+    private boolean isHandled(SimThread thread, Throwable thrown) {
+        Handler handler = Handler.of(thread);
+        return (handler == Handler.OWN
+                        || (handler == Handler.DEFAULT && thread.owner().runsTestCode()))
+                && Arrays.stream(Stacks.of(thrown)).noneMatch(ProcessAlarms::callsHandler)
+                && !ProgrammingErrors.isUnintended(thrown, isTestClass.or(thread.owner()::isUserClass));
+    }
+
+    /** No handler receives the exception of a handler. */
+    private static boolean callsHandler(StackTraceElement frame) {
+        return frame.getClassName().equals(Thread.class.getName())
+                && frame.getMethodName().equals("dispatchUncaughtException");
+    }
+
     @Override
     public boolean threadDied(SimThread thread, Throwable thrown, boolean isMain, boolean failsRun) {
         swallowed.seen(thrown);
@@ -157,14 +186,22 @@ final class ProcessAlarms implements ProcessListener {
         Optional<Throwable> error = ProgrammingErrors.find(thrown);
         boolean isOfTest = error.filter(this::isTestAssertion).isPresent()
                 || Arrays.stream(stack).anyMatch(frame -> isTestClass.test(frame.getClassName()));
-        if (failsRun && (isMain || isOfTest || process.isTool())) {
+        boolean isHandled = !isMain && !process.isTool() && !tasks.contains(thread) && isHandled(thread, thrown);
+        if (!isHandled && failsRun && (isMain || isOfTest || process.isTool())) {
             return true;
         }
         String detail = describe(thread) + ": " + Failures.describe(thrown);
         Throwable root = Objects.requireNonNull(Iterables.getLast(Failures.chain(thrown)));
         String note = machine.name() + ": uncaught exception in thread " + thread.name() + ": "
                 + Failures.describe(thrown) + " at " + Stacks.place(thread, root);
-        if (error.isPresent() && !isMain && run.hasWorkload) {
+        if (isHandled) {
+            alarms.remarks.note(note);
+            if (!isOfTest || !thread.owner().runsTestCode()) {
+                alarms.remarks.limit("A handler on " + machine.name()
+                        + " has received an uncaught exception. No check knows whether the program needs that thread: "
+                        + ProgrammingErrors.describe(thrown));
+            }
+        } else if (error.isPresent() && !isMain && run.hasWorkload) {
             alarms.raise(GenericCheck.PROGRAMMING_ERROR, detail, Stacks.of(error.get()), thrown);
         } else if (failsRun && !run.hasWorkload && alarms.settings.isAllowed(GenericCheck.DEAD_THREAD)) {
             alarms.survive(FailureType.UNCAUGHT.label, detail, thrown);

@@ -43,12 +43,17 @@ final class ProgrammingErrors {
                 .reduce((outer, inner) -> inner);
     }
 
+    /** Returns whether an exception has a programming error that the user's code has not thrown to reject an argument or a state. */
+    static boolean isUnintended(Throwable thrown, Predicate<String> isUserClass) {
+        return chain(thrown).stream()
+                .filter(ProgrammingErrors::isError)
+                .anyMatch(error -> ErrorTypes.include(error) || !isThrownBy(error, isUserClass));
+    }
+
     private static boolean isError(Throwable thrown) {
         Class<?> type = thrown.getClass();
         if (type == IllegalStateException.class || type == NoSuchElementException.class) {
-            // Pools and clients use these types for outages too, but then they explain the outage.
-            return TraceHooks.causeOf(thrown) == null
-                    && (TraceHooks.messageOf(thrown) == null || isFromCollection(thrown));
+            return TraceHooks.causeOf(thrown) == null && Misuse.isReportedBy(thrown);
         } else if (type == IllegalArgumentException.class) {
             // A typical case is a remaining time that has become negative.
             return TraceHooks.causeOf(thrown) == null;
@@ -69,10 +74,5 @@ final class ProgrammingErrors {
     static String describe(Throwable thrown) {
         String message = TraceHooks.messageOf(thrown);
         return thrown.getClass().getSimpleName() + (message == null ? "" : ": " + message);
-    }
-
-    private static boolean isFromCollection(Throwable thrown) {
-        StackTraceElement[] stack = Stacks.of(thrown);
-        return stack.length > 0 && stack[0].getClassName().startsWith("java.util.");
     }
 }
