@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Throwables;
+import com.google.common.primitives.Bytes;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.workload.HttpScript;
 import java.io.ByteArrayOutputStream;
@@ -15,26 +17,31 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.opentest4j.TestAbortedException;
 import searching.Launches;
 
 class SecretsInReportsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
 
     /** Matches the first and the last characters of each secret. */
-    private static final String FRAGMENT = "Zq81-\\w|b52n9R|Ym9iOlpx";
+    private static final String FRAGMENT = "Zq81-\\w|b52n9R|Ym9iOlpx|5a7138312d";
 
     /** The pages show source lines, so these contain no secret. */
     static String secret(String kind) {
@@ -50,6 +57,8 @@ class SecretsInReportsTest {
                         server.start();
                     })
                     .environment("DB_PASSWORD", secret("variable"))
+                    .environment("REGION", secret("région/+"))
+                    .property("webhook", "https://hooks.test/services/" + secret("hook"))
                     .readyOnPort(80);
         }
 
@@ -88,6 +97,40 @@ class SecretsInReportsTest {
             sim.run();
         }
 
+        /** No name suggests that these values are secrets. */
+        @SimTest(seeds = 1)
+        void settings(Sim sim) {
+            serve(sim);
+            System.setProperty("outer", secret("outer"));
+            sim.client("user", () -> {
+                        System.setProperty("inner", secret("inner"));
+                        String all = String.join(
+                                " ", secret("inner"), secret("outer"), System.getenv("OWN"), secret("région/+"));
+                        System.clearProperty("inner");
+                        byte[] bytes = all.getBytes(UTF_8);
+                        System.out.println(HexFormat.of().formatHex(bytes));
+                        Files.write(Path.of("/tmp/copy"), Bytes.concat(new byte[91], bytes, new byte[91]));
+                        URI.create("http://shop/services/" + secret("hook") + "?q=" + URLEncoder.encode(all, UTF_8))
+                                .toURL()
+                                .openStream()
+                                .close();
+                        throw new AssertionError("planted failure " + all.repeat(20), new IOException(all));
+                    })
+                    .environment("OWN", secret("own variable"));
+            try {
+                sim.run();
+            } finally {
+                System.clearProperty("outer");
+            }
+        }
+
+        @Test
+        @OnMachine
+        void assumption() {
+            System.setProperty("skipped", secret("skipped"));
+            Assumptions.abort("not with " + secret("skipped"));
+        }
+
         @SimTest(seeds = 2)
         void own_client(Sim sim) {
             serve(sim);
@@ -104,8 +147,18 @@ class SecretsInReportsTest {
         }
     }
 
+    @Test
+    void reason_for_an_aborted_test_has_no_secret() {
+        assertThat(SAMPLES.exceptions("assumption"))
+                .singleElement()
+                .isInstanceOf(TestAbortedException.class)
+                .satisfies(thrown -> assertThat(Throwables.getStackTraceAsString(thrown))
+                        .contains("not with ***skipped***")
+                        .doesNotContainPattern(FRAGMENT));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"script", "own_client"})
+    @ValueSource(strings = {"script", "own_client", "settings"})
     void no_output_has_a_credential(String sample, @TempDir Path results) throws IOException {
         Map<String, String> outputs = new TreeMap<>();
         ByteArrayOutputStream console = new ByteArrayOutputStream();

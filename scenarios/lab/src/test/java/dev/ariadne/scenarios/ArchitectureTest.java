@@ -15,6 +15,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -345,6 +346,61 @@ class ArchitectureTest {
                     access -> access.getTarget().getFullName().equals("dev.ariadne.sim.world.Event.kind()")));
 
     @ArchTest
+    static final ArchRule the_simulator_prints_only_through_the_console_that_masks_secrets = noneOfTheSimulatorExcept(
+                    "text.Console",
+                    "engine.(run.(Seed)?Runner|batch.(BatchSearch|SeedBatch)|replay.TestParts)|junit.(OnMachineRunner|PropertySearch)",
+                    "agent..*|hook..*", // these packages lie below the console
+                    "machine.Services|kafka.(BrokerMain|TopicReader)", // these classes print on a machine
+                    "suite.verdict.PlainJvmMain|linux.process.SyscallLog")
+            .accessTargetWhere(targetMatches("java.lang.System.(out|err)|java.io.FileDescriptor.(out|err)"
+                    + "|.*[.]printStackTrace[(][)]|java.lang.System.(console|getLogger)[(].*"));
+
+    @ArchTest
+    static final ArchRule the_simulator_writes_only_through_the_classes_that_mask_secrets = noneOfTheSimulatorExcept(
+                    "engine.run.(OutputFolder|TraceFile)|suite.summary.JvmResults|text.Console",
+                    // These classes write code, caches, or the input of another process.
+                    "agent..*|hook..*|cache..*|linux.host.NativeCache|kafka.TopicReader|(postgres|redis).fallback..*",
+                    "engine.run.ChildJvm|suite.verdict.PlainJvm(Main)?")
+            .accessTargetWhere(targetMatches("java.nio.file.Files.(write|newOutputStream|newBufferedWriter).*"
+                    + "|java.io.(FileOutputStream|FileWriter).<init>.*"
+                    + "|java.io.Print(Stream|Writer).<init>[(]java.(lang.String|io.File).*"));
+
+    /** Each of these classes writes data that must stay intact, and masks any free text in that data. */
+    @ArchTest
+    static final ArchRule only_known_classes_write_a_file_that_is_not_masked = noneOfTheSimulatorExcept(
+                    "engine.run.OutputFolder|engine.finding.AcceptedFile|suite.run.(Examination|TestOrder)",
+                    "engine.batch.(EffectsFiles|ProgressFile|ResultsFile|SeedBatch|ShardResult)")
+            .accessTargetWhere(targetMatches(".*[.]OutputFolder.write(Atomically)?[(]java.nio.file.Path.*"));
+
+    /** A mask depends on the environment, so it must not reach a run, a plan or the ID of a finding. */
+    @ArchTest
+    static final ArchRule runs_do_not_use_masked_text = noClasses()
+            .that()
+            .haveNameMatching(
+                    "dev.ariadne.(sim.(world|network|disk|process|file|stack|race|schedule|observe|thread|socket"
+                            + "|machine|check|nemesis|effects|workload|stub|linux|engine.run.FindingId)"
+                            + "|scenarios.(cluster|workload|oracle|steps|machines|node|production))\\b.*")
+            .should()
+            .accessTargetWhere(targetMatches("dev.ariadne.sim.text.(Secrets.(mask|is)|Abbreviation.(?!unmasked)"
+                    + "|Lines.(wrap|timed)|SqlText.shorten).*"));
+
+    /** @param exceptions patterns for the names of classes below the package of the simulator */
+    private static ClassesShould noneOfTheSimulatorExcept(String... exceptions) {
+        return noClasses()
+                .that()
+                .resideInAPackage("dev.ariadne.sim..")
+                .and()
+                .haveNameNotMatching("dev.ariadne.sim.(" + String.join("|", exceptions) + ")([$].*)?")
+                .should();
+    }
+
+    private static DescribedPredicate<JavaAccess<?>> targetMatches(String pattern) {
+        return describe(
+                "the target matches " + pattern,
+                access -> access.getTarget().getFullName().matches(pattern));
+    }
+
+    @ArchTest
     static final ArchRule disk_does_not_depend_on_network = noClasses()
             .that()
             .resideInAPackage("dev.ariadne.sim.disk..")
@@ -497,6 +553,9 @@ class ArchitectureTest {
                                         .matches(
                                                 "dev\\.ariadne\\.sim\\.check\\.(DeadThreads|MissingTimeouts|OperationFailures|PeriodicTasks"
                                                         + "|PossibleRetry|ProcessAlarms|ProgramAssertions|RaceCheck|Resources)(\\$.*)?")))
+                .and(describe(
+                        "does not learn the secrets of the real JVM",
+                        (JavaClass c) -> !c.getName().equals("dev.ariadne.sim.text.Secrets")))
                 .and(describe(
                         "is not the real disk",
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));

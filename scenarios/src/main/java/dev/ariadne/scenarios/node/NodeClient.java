@@ -86,7 +86,7 @@ final class NodeClient implements StoreClient {
             sim.always(
                     "Reply",
                     outcome != null,
-                    () -> call.method() + " " + Abbreviation.middle(call.target(), 80) + " got " + response);
+                    () -> call.method() + " " + Abbreviation.unmaskedMiddle(call.target(), 80) + " got " + response);
             then.accept(outcome == null ? new Outcome.Unknown() : outcome);
         });
     }

@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.run.DebuggedJvm;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Console;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -80,7 +81,7 @@ public final class DebuggedTest {
                 if (line.startsWith(ERROR)) {
                     errors.add(line.substring(ERROR.length()));
                 } else {
-                    System.out.println(line);
+                    Console.println(line);
                 }
             });
             int status = child.waitFor();
@@ -107,7 +108,7 @@ public final class DebuggedTest {
                             @Override
                             public void executionFinished(TestIdentifier test, TestExecutionResult result) {
                                 if (result.getThrowable().orElse(null) instanceof BadSettingException error) {
-                                    System.out.println(ERROR + error.getMessage());
+                                    Console.println(ERROR + error.getMessage());
                                 }
                             }
                         });

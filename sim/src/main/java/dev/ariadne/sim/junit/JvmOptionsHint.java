@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.text.Console;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ final class JvmOptionsHint {
 
     static void printOnce() {
         if (IS_DUE.getAndSet(false)) {
-            forOptions(ManagementFactory.getRuntimeMXBean().getInputArguments()).ifPresent(System.out::println);
+            forOptions(ManagementFactory.getRuntimeMXBean().getInputArguments()).ifPresent(Console::println);
         }
     }
 

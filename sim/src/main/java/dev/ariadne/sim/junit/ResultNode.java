@@ -3,6 +3,7 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.junit.launch.CopiedNode;
 import dev.ariadne.sim.junit.launch.Execution.Dynamic;
+import dev.ariadne.sim.text.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -51,7 +52,9 @@ final class ResultNode extends CopiedNode implements Node<EngineExecutionContext
 
     @Override
     public SkipResult shouldBeSkipped(EngineExecutionContext context) {
-        return result.isDisabled() ? SkipResult.skip(result.skipReason) : SkipResult.doNotSkip();
+        return result.isDisabled()
+                ? SkipResult.skip(Secrets.mask(String.valueOf(result.skipReason)))
+                : SkipResult.doNotSkip();
     }
 
     @Override
@@ -61,7 +64,7 @@ final class ResultNode extends CopiedNode implements Node<EngineExecutionContext
         if (result.failure != null) {
             throw all.report().apply(result.failure);
         } else if (result.skipReason != null) {
-            throw new TestAbortedException(result.skipReason);
+            throw new TestAbortedException(Secrets.mask(result.skipReason));
         }
         return context;
     }

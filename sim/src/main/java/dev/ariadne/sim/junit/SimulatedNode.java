@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.engine.batch.TestPart;
+import dev.ariadne.sim.junit.launch.MaskedException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
@@ -176,6 +177,16 @@ final class SimulatedNode extends ProxyNode {
         if (kind.equals("test-template") && (isSimTest || !TestShape.isCustomTemplate(method))) {
             return asCurrent(() -> steps.execute(prepared, proxying(executor)));
         }
+        try {
+            run(kind, isSimTest, executor);
+        } catch (Exception | AssertionError thrown) {
+            MaskedException.throwIfSecret(thrown);
+            throw thrown;
+        }
+        return prepared;
+    }
+
+    private void run(String kind, boolean isSimTest, DynamicTestExecutor executor) throws Exception {
         AnnotatedTest test = test();
         if (part != null) {
             withinTimeout(Executors.callable(part.body()));
@@ -190,7 +201,6 @@ final class SimulatedNode extends ProxyNode {
                                     + " use @ParameterizedTest with @SimTest, or @TestFactory with @OnMachine"
                             : "@SimTest replaces @Test; remove @Test");
         }
-        return prepared;
     }
 
     private <T> T withinTimeout(Callable<T> runs) throws Exception {

@@ -3,6 +3,7 @@ package dev.ariadne.sim.junit;
 import com.google.common.base.Throwables;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.library.Spring;
+import dev.ariadne.sim.text.Console;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -43,6 +44,6 @@ final class SpringTests {
         if (isSimTest) {
             throw new BadSettingException(text);
         }
-        System.err.println(text);
+        Console.printError(text);
     }
 }

@@ -90,7 +90,7 @@ public record HttpCall(String method, String target, String headers, Bytes body)
 
     @Override
     public String toString() {
-        return Abbreviation.middle((method + " " + target + " " + headers.replace("\r\n", " ")).strip(), 200);
+        return Abbreviation.unmaskedMiddle((method + " " + target + " " + headers.replace("\r\n", " ")).strip(), 200);
     }
 
     /** Percent-encodes any bytes for a path or a parameter. */

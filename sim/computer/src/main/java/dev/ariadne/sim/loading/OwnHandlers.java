@@ -5,6 +5,7 @@ import dev.ariadne.sim.agent.rewrite.CatchClauses;
 import dev.ariadne.sim.agent.rewrite.CatchClauses.Clause;
 import dev.ariadne.sim.agent.rewrite.References;
 import dev.ariadne.sim.library.TestJars;
+import dev.ariadne.sim.text.Console;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,7 +84,7 @@ public final class OwnHandlers {
         } catch (ZipException e) {
             // The JVM also ignores an entry that is not a jar.
         } catch (IOException | UncheckedIOException e) {
-            System.err.println(
+            Console.printError(
                     "warning: cannot read " + root.path + ", so the coverage omits its error handlers: " + e);
         }
         return found;

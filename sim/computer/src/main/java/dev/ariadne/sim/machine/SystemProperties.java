@@ -2,6 +2,9 @@ package dev.ariadne.sim.machine;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.file.MachinePaths;
+import dev.ariadne.sim.hook.process.StartupProperties;
+import dev.ariadne.sim.text.Secrets;
+import dev.ariadne.sim.thread.SimThread;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -24,6 +27,10 @@ final class SystemProperties {
 
     /** The order is fixed because the iteration order of colliding keys depends on their insertion order. */
     private static final ImmutableMap<String, String> STANDARD = standard();
+
+    static {
+        StartupProperties.listen((name, value) -> SimThread.simulate(() -> Secrets.learnSetting(name, value)));
+    }
 
     private SystemProperties() {}
 
@@ -94,6 +101,7 @@ final class SystemProperties {
         all.setProperty("sun.java.command", body.launcherCommand());
         all.setProperty("java.class.path", classPath);
         overrides.forEach(all::setProperty);
+        SimThread.simulate(() -> overrides.forEach(Secrets::learnSetting));
         return all;
     }
 
@@ -112,6 +120,10 @@ final class SystemProperties {
         all.put("LOGNAME", USER);
         all.put("LANG", "en_US.UTF-8");
         all.putAll(overrides);
+        SimThread.simulate(() -> {
+            Secrets.keepReadable(hostName);
+            overrides.forEach(Secrets::learnSetting);
+        });
         return all;
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.text;
 
+import com.google.common.base.Ascii;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Shortens the message of a failed assertion, which may contain whole collections, to a few lines. */
+/** Shortens the message of a failed assertion, which may contain whole collections, to a few lines. A secret must be masked before it is cut, so the results must not reach a run. */
 public final class Abbreviation {
     private static final int ELEMENTS_MAX = 8;
     private static final int ELEMENTS_FIRST = 3;
@@ -32,8 +33,8 @@ public final class Abbreviation {
             if (!line.isBlank()) {
                 String words = LONG_WORD
                         .matcher(line.stripTrailing())
-                        .replaceAll(word -> Matcher.quoteReplacement(middle(word.group(), 100)));
-                lines.add(middle(words, LINE_LENGTH_MAX));
+                        .replaceAll(word -> Matcher.quoteReplacement(unmaskedMiddle(word.group(), 100)));
+                lines.add(unmaskedMiddle(words, LINE_LENGTH_MAX));
             }
         }
         if (lines.size() > LINES_MAX) {
@@ -51,12 +52,36 @@ public final class Abbreviation {
                 .equals(Secrets.mask(text).replaceAll("\\s", ""));
     }
 
-    /** Returns the text, or its beginning and its end if it is longer than the given length. */
+    /** Returns the text without its {@link Secrets}, or its beginning and its end if it is longer than the given length. */
     public static String middle(String text, int length) {
+        return unmaskedMiddle(Secrets.mask(text), length);
+    }
+
+    /** Like {@link #middle}, but for a text that reaches a run. */
+    public static String unmaskedMiddle(String text, int length) {
         if (text.length() <= length) {
             return text;
         }
         return text.substring(0, length * 2 / 3) + " ... " + text.substring(text.length() - length / 3);
+    }
+
+    /** Returns the text without its {@link Secrets}, or its beginning and three dots if it is longer than the given length. */
+    public static String start(String text, int length) {
+        return start(text, length, "...");
+    }
+
+    public static String start(String text, int length, String ellipsis) {
+        return Ascii.truncate(Secrets.mask(text), length, ellipsis);
+    }
+
+    /** Like {@link #start}, but also omits all lines after the first. */
+    public static String firstLine(String text, int length) {
+        return start(Secrets.mask(text).replaceFirst("(?s)[\\r\\n].*", "..."), length);
+    }
+
+    /** Returns the text without its {@link Secrets}, with one space in place of each line break and each run of spaces. */
+    public static String oneLine(String text) {
+        return Secrets.mask(text).replaceAll("[\\s\\v]+", " ").strip();
     }
 
     /** An opening bracket, and the positions of the commas that belong to it. */

@@ -1,163 +1,193 @@
 package dev.ariadne.sim.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.base.Strings;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The credentials that {@link Secrets} has learned. It finds them in a text, even if they are escaped or an ellipsis has cut them. */
+/** The values that {@link Secrets} has learned. It finds them in a text, even if they are escaped or an ellipsis has cut them. */
 final class KnownValues {
-    /** Each run can create new tokens, so the oldest values are forgotten. A value takes up to a few kilobytes. */
-    private static final int VALUES_MAX = 20_000;
+    /** Each run can create new tokens, so the oldest values are forgotten. A form takes a few hundred bytes. */
+    static final int FORMS_MAX = 40_000;
 
     private static final int LENGTH_MIN = 6;
+
+    /** A URL in JSON has two levels of escapes, and a report that quotes the JSON adds a third. */
+    private static final int ESCAPE_LEVELS_MAX = 3;
 
     /** A short word or number, such as the password "test", also occurs in texts that have nothing to do with it. */
     private static final Pattern COMMON = Pattern.compile("(?s).{0,5}|\\p{L}{0,8}|\\P{L}{0,8}");
 
-    private static final Pattern PLAIN = Pattern.compile("[\\w.-]*");
-    private static final Pattern URL_ENCODED = Pattern.compile("(?:[^%]|%\\p{XDigit}{2})*+");
+    /** @param setting the name of the variable or property that has the value, or an empty string */
+    record Value(String setting, String text) {}
 
-    private final Set<String> recent = new LinkedHashSet<>();
-    private final Set<String> pinned = new LinkedHashSet<>();
+    /** A place at which a value occurs. */
+    record Match(int start, int end, Value value) {}
+
+    private final Map<Value, Set<String>> recent = new LinkedHashMap<>();
+    private int recentForms;
+    private final Set<Value> permanent = new LinkedHashSet<>();
     private final Set<String> readable = new LinkedHashSet<>();
     private final Index heads = new Index();
 
-    /** Holds the reversed values, whose beginnings are the ends of the values. */
+    /** Holds the reversed forms, whose beginnings are the ends of the forms. */
     private final Index tails = new Index();
 
-    /** Adds a value, which may be escaped for a URL or for JSON, in all its forms. */
-    synchronized void add(String value) {
-        addForm(value);
-        if (!PLAIN.matcher(value).matches()) {
-            addEscaped(value);
-            StrictJson.parse('"' + value + '"').ifPresent(json -> addEscaped(json.getAsString()));
-            if (URL_ENCODED.matcher(value).matches()) {
-                addEscaped(URLDecoder.decode(value, UTF_8));
+    /** Adds a value, or marks it as recently used. */
+    synchronized void add(Value value, Supplier<Set<String>> forms) {
+        if (permanent.contains(value)) {
+            return;
+        }
+        Set<String> all = recent.remove(value);
+        if (all == null) {
+            all = forms.get();
+            recentForms += all.size() + 1;
+            index(value, all, !value.setting.isEmpty());
+        }
+        recent.put(value, all);
+        while (recentForms > FORMS_MAX && recent.size() > 1) {
+            Value oldest = recent.keySet().iterator().next();
+            Set<String> forgotten = Objects.requireNonNull(recent.remove(oldest));
+            recentForms -= forgotten.size() + 1;
+            for (String form : forgotten) {
+                heads.forms.remove(form, oldest);
+                tails.forms.remove(reverse(form), oldest);
             }
         }
     }
 
-    private void addEscaped(String value) {
-        addForm(value);
-        addForm(StrictJson.escape(value));
-        addForm(URLEncoder.encode(value, UTF_8));
-        addForm(URLEncoder.encode(value, UTF_8).replace("+", "%20"));
-        addForm(new String(value.getBytes(UTF_8), ISO_8859_1).replaceAll("[^ -~]", ".")); // in an excerpt of traffic
-    }
-
-    private void addForm(String form) {
-        if (pinned.contains(form)) {
-            return;
-        }
-        if (!recent.remove(form) && !COMMON.matcher(form).matches()) {
-            heads.add(form);
-            tails.add(reverse(form));
-        }
-        recent.add(form);
-        if (recent.size() > VALUES_MAX) {
-            String oldest = recent.iterator().next();
-            recent.remove(oldest);
-            heads.values.remove(oldest);
-            tails.values.remove(reverse(oldest));
+    synchronized void addPermanently(Value value, Supplier<Set<String>> forms) {
+        if (!permanent.contains(value)) {
+            Set<String> known = recent.remove(value);
+            recentForms -= known == null ? 0 : known.size() + 1;
+            index(value, forms.get(), true);
+            permanent.add(value);
         }
     }
 
-    /** Keeps all current values permanently. */
-    synchronized void pin() {
-        pinned.addAll(recent);
-        recent.clear();
+    /** A form keeps the first setting that has it, unless a later setting is exactly that form. Its mask then has the name of that setting. */
+    private void index(Value value, Set<String> forms, boolean isSetting) {
+        for (String form : forms) {
+            Value owner = heads.forms.get(form);
+            boolean takesOver = owner == null
+                    || (isSetting
+                            && (owner.setting.isEmpty() || (form.equals(value.text) && !form.equals(owner.text))));
+            if (takesOver && !COMMON.matcher(form).matches()) {
+                heads.add(form, value);
+                tails.add(reverse(form), value);
+            }
+        }
     }
 
     synchronized void keepReadable(String name) {
         readable.add(name);
     }
 
-    synchronized boolean contains(String value) {
-        return recent.contains(value) || pinned.contains(value);
+    /** Returns whether a value has been learned from its place, even if it is too common to be masked elsewhere. */
+    synchronized boolean contains(String text) {
+        return recent.containsKey(new Value("", text));
     }
 
-    synchronized String mask(String text) {
-        if (heads.values.isEmpty()) {
-            return text;
+    synchronized List<Match> find(String text) {
+        List<Match> found = heads.forms.isEmpty() ? new ArrayList<>() : find(text, ESCAPE_LEVELS_MAX);
+        found.removeIf(match -> isReadable(text.substring(match.start, match.end)));
+        return found;
+    }
+
+    private List<Match> find(String text, int levels) {
+        List<Match> found = heads.find(text);
+        if (text.contains("...") || text.indexOf('…') >= 0 || text.indexOf('"') >= 0) {
+            for (Match tail : tails.find(reverse(text))) {
+                found.add(new Match(text.length() - tail.end, text.length() - tail.start, tail.value));
+            }
         }
-        BitSet hidden = new BitSet();
-        heads.find(text, (start, end) -> hide(text, start, end, hidden));
-        tails.find(reverse(text), (start, end) -> hide(text, text.length() - end, text.length() - start, hidden));
-        StringBuilder masked = new StringBuilder();
-        int end = 0;
-        for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(end)) {
-            masked.append(text, end, start).append(Secrets.MASK);
-            end = hidden.nextClearBit(start);
+        // The beginning of a URL or of a sentence is no secret, even if a setting begins in the same way.
+        found.removeIf(match -> !match.value.setting.isEmpty()
+                && SecretForms.hasFields(match.value.text)
+                && !heads.forms.containsKey(text.substring(match.start, match.end))
+                && OrdinaryValues.isOrdinary(text.substring(match.start, match.end))
+                && !CredentialSyntax.suggestsCredential(match.value.setting));
+        if (levels > 0 && Unescaped.mayHaveEscapes(text)) {
+            Unescaped plain = new Unescaped(text);
+            if (plain.text.length() < text.length()) {
+                for (Match match : find(plain.text, levels - 1)) {
+                    found.add(new Match(plain.originOf(match.start), plain.originOf(match.end), match.value));
+                }
+            }
         }
-        return masked.append(text, end, text.length()).toString();
+        return found;
     }
 
     /** A readable name that ends with a hyphen begins the IDs of operations, which a service may use as its sessions. */
-    private void hide(String text, int start, int end, BitSet hidden) {
-        String value = text.substring(start, end);
-        if (!readable.contains(value.replaceFirst("-\\d+$", "-"))
-                && readable.stream().noneMatch(name -> name.contains(value))) {
-            hidden.set(start, end);
-        }
+    private boolean isReadable(String value) {
+        int hyphen = value.lastIndexOf('-');
+        return (readable.contains(value.substring(0, hyphen + 1))
+                        && value.substring(hyphen + 1).matches("\\d+"))
+                || readable.stream().anyMatch(name -> name.contains(value));
     }
 
     private static String reverse(String text) {
         return new StringBuilder(text).reverse().toString();
     }
 
-    /** Finds values, and the beginnings of values that have been cut. */
+    /** Finds forms, and the beginnings of forms that have been cut. */
     private static final class Index {
-        final TreeSet<String> values = new TreeSet<>();
+        final TreeMap<String, Value> forms = new TreeMap<>();
 
-        /** Has a bit for the hash of each value's first characters, so that most positions of a text need no search. */
+        /** Has two bits for the hashes of each form's first characters, so that most positions of a text need no search. */
         private final BitSet beginnings = new BitSet();
 
         private int lengthMax;
 
-        void add(String value) {
-            if (value.length() >= LENGTH_MIN) {
-                values.add(value);
-                beginnings.set(value.chars().limit(LENGTH_MIN).reduce(0, Index::roll));
-                lengthMax = Math.max(lengthMax, value.length());
+        void add(String form, Value value) {
+            forms.put(form, value);
+            long last = 0;
+            for (int i = 0; i < LENGTH_MIN; i++) {
+                last = roll(last, form.charAt(i));
             }
+            beginnings.set(hash(last));
+            beginnings.set(hash(~last));
+            lengthMax = Math.max(lengthMax, form.length());
         }
 
-        void find(String text, BiConsumer<Integer, Integer> found) {
-            int hash = 0;
+        List<Match> find(String text) {
+            List<Match> found = new ArrayList<>();
+            long last = 0;
             for (int start = 1 - LENGTH_MIN; start + LENGTH_MIN <= text.length(); start++) {
-                hash = roll(hash, text.charAt(start + LENGTH_MIN - 1));
-                if (start >= 0 && beginnings.get(hash)) {
+                last = roll(last, text.charAt(start + LENGTH_MIN - 1));
+                if (start >= 0 && beginnings.get(hash(last)) && beginnings.get(hash(~last))) {
                     String rest = text.substring(start, Math.min(text.length(), start + lengthMax));
                     String match = longestBeginning(rest);
-                    while (match.length() >= LENGTH_MIN && !values.contains(match) && !isCut(text, start, match)) {
+                    while (match.length() >= LENGTH_MIN && !forms.containsKey(match) && !isCut(text, start, match)) {
                         match = match.substring(0, match.length() - 1);
                     }
                     if (match.length() >= LENGTH_MIN) {
-                        found.accept(start, start + match.length());
+                        Value value = Objects.requireNonNull(forms.ceilingEntry(match))
+                                .getValue();
+                        found.add(new Match(start, start + match.length(), value));
                     }
                 }
             }
+            return found;
         }
 
         private String longestBeginning(String text) {
-            String below = common(text, values.floor(text));
-            String above = common(text, values.ceiling(text));
+            String below = common(text, forms.floorKey(text));
+            String above = common(text, forms.ceilingKey(text));
             return below.length() > above.length() ? below : above;
         }
 
-        private static String common(String text, @Nullable String value) {
-            return Strings.commonPrefix(text, Objects.requireNonNullElse(value, ""));
+        private static String common(String text, @Nullable String form) {
+            return Strings.commonPrefix(text, Objects.requireNonNullElse(form, ""));
         }
 
         /** The quote ends the excerpt of one read from a socket. It also ends ordinary words, which have no digits. */
@@ -169,9 +199,14 @@ final class KnownValues {
                     || (text.startsWith("\"", end) && match.length() > 8 && match.matches(".*\\d.*"));
         }
 
-        /** Adds a character to the hash of the last {@link #LENGTH_MIN} characters. */
-        private static int roll(int hash, int next) {
-            return ((hash << 4) ^ next) & 0xffffff;
+        /** Adds a character to the last {@link #LENGTH_MIN} characters, of which each has one byte. */
+        private static long roll(long last, char next) {
+            return ((last << 8) | (next & 0xff)) & ((1L << 8 * LENGTH_MIN) - 1);
+        }
+
+        /** The bits of this hash fit in a processor's cache. */
+        private static int hash(long last) {
+            return (int) ((last * 0x9e3779b97f4a7c15L) >>> 43);
         }
     }
 }

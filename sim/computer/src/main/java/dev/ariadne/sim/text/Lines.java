@@ -28,7 +28,7 @@ public final class Lines {
                 text.lines().skip(1).map(INDENT::concat));
     }
 
-    /** Wraps text to the given width, between words if possible. */
+    /** Wraps text without its {@link Secrets} to the given width, between words if possible. */
     public static List<String> wrap(String text, int width) {
         return wrap(text, width, width / 3);
     }
@@ -36,7 +36,7 @@ public final class Lines {
     /** Wraps at the last space that fits and is beyond {@code shortest}. Without such a space, splits the word. */
     public static List<String> wrap(String text, int width, int shortest) {
         List<String> lines = new ArrayList<>();
-        String rest = text;
+        String rest = Secrets.mask(text);
         while (rest.length() > width) {
             int space = rest.lastIndexOf(' ', width);
             int at = space > shortest ? space : width;

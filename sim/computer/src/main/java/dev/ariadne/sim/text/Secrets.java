@@ -1,228 +1,185 @@
 package dev.ariadne.sim.text;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.base.Ascii;
-import com.google.common.base.Splitter;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.KnownValues.Match;
+import dev.ariadne.sim.text.KnownValues.Value;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Recognizes credentials, and masks them in the text of reports.
+ * Masks the secrets in the text of reports. Only the writers call {@link #mask}, and the code that shortens, wraps or escapes a text for them.
  *
- * <p>A credential is recognized by its place, such as {@code password=x}, a cookie or the user info of a URL. The same value can reappear anywhere, for
- * example in the message of an exception. This class therefore also learns the credentials of the JVM's settings and of the simulated traffic.
+ * <p>A secret is the value of a variable or a property that is not {@linkplain OrdinaryValues ordinary}, or a credential that is recognized by
+ * {@linkplain CredentialSyntax its place}. A credential can reappear anywhere, for example in the message of an exception. This class therefore also
+ * learns the credentials of the simulated traffic.
  *
- * <p>The learned values depend on the earlier runs of this JVM. Masked text must therefore never reach a run, a hash, a plan or the ID of a finding.
+ * <p>The learned values depend on the environment and on the earlier runs of this JVM. Masked text must therefore never reach a run, a hash, a plan or the
+ * ID of a finding. A simulated thread must disable its hooks before it calls this class.
  */
 public final class Secrets {
-    static final String MASK = "***";
+    /** Matches the properties that select tests, and those that name the JVM and the operating system. */
+    private static final Pattern PUBLIC = Pattern.compile("(it\\.)?test|os\\.(name|version)|sun\\.management\\.compiler"
+            + "|java\\.(vm\\.|runtime\\.)?(specification\\.)?(name|vendor|version|info)");
 
-    /** The two patterns match the end of a name in snake case. */
-    private static final String PASSWORD =
-            "(pass(word|wd|phrase)|secret|authorization|cookie|credentials?|_pass|(^|_)pwd?"
-                    + "|(api|access|account|app|auth|client|encryption|license|master|private|secret|service|signing|subscription)_?key)"
-                    + "(_?(\\d|base|confirm(ation)?|hash|value))?";
-
-    /** Such a name often labels a number that is evidence, such as a fencing token. */
-    private static final String TOKEN =
-            "token|session_?(id|key)?|sessid|(^|_)(auth|[cx]srf|jwt|pass|sid|sig|signature)";
-
-    private static final Pattern NAME = Pattern.compile("(?:(?<password>" + PASSWORD + ")|" + TOKEN + ")$");
-    private static final Pattern IN_NAME = Pattern.compile("(" + PASSWORD + "|" + TOKEN + "|key)s?(_|$)");
-    private static final Pattern WORD_BREAK = Pattern.compile("(?<=[a-z])(?=[A-Z])|\\W");
-
-    /** The last three letters of each name above, and of "Bearer". Most words of a text fail this test, which is much cheaper than the patterns. */
-    private static final BitSet ENDINGS = Splitter.on(' ')
-            .splitToStream(
-                    "ord swd pwd ase ret ion kie ial als ass key irm ash lue ken sid nid _id -id .id uth srf jwt sig ure rer")
-            .mapToInt(ending -> endingOf(ending, ending.length()))
-            .collect(BitSet::new, BitSet::set, BitSet::or);
-
-    /** Follows a name in a header, a form, a multipart body, JSON, XML or a log. */
-    private static final Pattern SEPARATOR =
-            Pattern.compile("]?=|\\\\*+[\"']\\s*+[:=]\\s*+|: ++|(?::| = )(?=\\\\*+[\"'])"
-                    + "|(?: [\\w:]++=[^<>\\n]*+)?>|\\\\*+\"(?:\\r?\\n|\\\\r\\\\n){2}| ");
-
-    private static final String SCHEME = "(?i:(?:Bearer|Basic|Token|ApiKey|Negotiate|NTLM|DPoP|OAuth) ++)?";
-    private static final Pattern VALUE = Pattern.compile("\\[?(?:\"" + SCHEME + "(?! )((?:\\\\.|[^\"\\\\\\n])++)"
-            + "|(?:\\\\++\"|')" + SCHEME + "(?! )([^\"'\\\\\\n]++)"
-            + "|" + SCHEME + "+(?![{=]|//)([^\\s\"'&;<>\\\\]*[^\\s\"'&;<>\\\\,.:)\\]}]))");
-    /** Follows an unknown scheme in an Authorization header. It matches a token, or a list of parameters. */
-    private static final Pattern AFTER_SCHEME =
-            Pattern.compile(" ((?:=\\\\*+\"[^\"\\n]*+\"|, ?(?=\\w++=)|[^\\s\"'\\\\<>,\\]])++)");
-
-    private static final Pattern ELEMENT = Pattern.compile("([^<\\n]++)</");
-    private static final Pattern COOKIE =
-            Pattern.compile("(?:\\[?\\\\*+\"?|\"?; *+)(?:(?i:path|domain|expires|max-age|samesite)=[^;\\\\\\n]*+"
-                    + "|[\\w.-]++=\"?([^\\s;\"\\\\\\]]*+))");
-    private static final Pattern USER_INFO =
-            Pattern.compile("://(?:[^\\s/?#:\"']*+:(?!\\d*/)([^\\s?\"']+)|([^\\s/?#:\"']{16,}))@");
-    private static final Pattern BASIC = Pattern.compile("Basic ((?:[A-Za-z\\d+/]{4})++(?:[A-Za-z\\d+/]{2,3})?)");
-
-    /** Matches the constants, and the placeholders of scripts, SQL and the shell. */
-    private static final Pattern CONSTANT =
-            Pattern.compile("true|false|null|undefined|\\?|\\{\\w+}|\\$\\{[\\w.]+}?|\\$[A-Z_\\d]+");
-
-    private static final Pattern NUMBER = Pattern.compile("-?\\d+|0x\\p{XDigit}+");
-    private static final Pattern PROSE = Pattern.compile("[A-Z]?[a-z]+|[\\d,.]+");
+    private static final List<String> OPTIONS = Stream.of(SimOption.values())
+            .flatMap(option -> Stream.of(option.property, option.variable()))
+            .toList();
 
     private static final KnownValues KNOWN = new KnownValues();
+    private static final Masks MASKS = new Masks();
+
+    /** The hash of the system properties when they were last learned. */
+    private static volatile int learnedProperties;
+
+    static {
+        KNOWN.keepReadable(System.getProperty("user.dir"));
+        new TreeMap<>(System.getenv()).forEach((name, value) -> learnSetting(name, value, KNOWN::addPermanently));
+    }
 
     private Secrets() {}
 
-    /** Returns the text with three asterisks in place of each credential. */
+    /** Returns the text with a {@linkplain Masks mask} in place of each secret. */
     public static String mask(String text) {
-        String rest = maskLearned(text);
-        StringBuilder masked = new StringBuilder();
-        int end = 0;
-        for (Span secret : find(rest)) {
-            if (secret.start >= end && (!secret.mayBeProse || KNOWN.contains(secret.in(rest)))) {
-                masked.append(rest, end, secret.start).append(MASK);
-                end = secret.end;
-            }
-        }
-        return masked.append(rest, end, rest.length()).toString();
+        return replace(text, secretsIn(text));
     }
 
-    /** Masks only the learned values. It suits code and binary data, in which {@code token=x} need not be a credential. */
+    /** Masks only the learned values. It suits code and markup, in which {@code token=x} need not be a credential. */
     public static String maskLearned(String text) {
-        return KNOWN.mask(text);
+        return replace(text, learnedIn(text));
     }
 
-    /** Learns the credentials in this JVM's system properties and in its environment, and never forgets them. */
-    public static void learnSettings(Map<String, String> environment) {
-        keepReadable(System.getProperty("user.dir"));
-        environment.forEach((name, value) -> learn(name.equals("PWD") ? "" : name, value));
-        System.getProperties().stringPropertyNames().forEach(name -> learn(name, System.getProperty(name, "")));
-        KNOWN.pin();
+    public static boolean isIn(String text) {
+        return !secretsIn(text).isEmpty();
+    }
+
+    /** Returns whether binary data contains a learned value. */
+    public static boolean isLearnedIn(String data) {
+        return !learnedIn(data).isEmpty();
     }
 
     /** Learns the credentials in a request, a response or a URL. */
     public static void learn(String text) {
-        find(text).forEach(secret -> KNOWN.add(secret.in(text)));
-        if (text.contains("Basic ")) {
-            BASIC.matcher(text).results().forEach(basic -> {
-                String login = new String(Base64.getDecoder().decode(basic.group(1)), UTF_8);
-                KNOWN.add(login.substring(login.indexOf(':') + 1));
-            });
-        }
+        CredentialSyntax.valuesIn(text).forEach(Secrets::learnCredential);
     }
 
-    /** Learns the credentials in a setting, a header or a saved value. */
+    /** Learns the credentials in a header or a saved value. */
     public static void learn(String name, String value) {
-        learn(value);
-        if (mayBeName(name, 0, name.length())) {
-            learn('"' + name + "\":\"" + StrictJson.escape(value) + '"');
-        }
+        CredentialSyntax.valuesIn(name, value).forEach(Secrets::learnCredential);
     }
 
-    /** Declares a name that reports need, such as that of a test. If a credential is a part of that name, it is masked only in its place. */
+    /** Learns the value of a variable or a property of a machine or a container. */
+    public static void learnSetting(String name, String value) {
+        learnSetting(name, value, KNOWN::add);
+    }
+
+    /** Learns the system properties of a simulated process. */
+    public static void learnSettings(Properties properties) {
+        textsOf(properties).forEach(Secrets::learnSetting);
+    }
+
+    /** Declares a name that reports need, such as that of a test or a host. If a secret is a part of that name, it is masked only in its place. */
     public static void keepReadable(String name) {
+        learnOwnProperties(); // the test may clear a property before it has a report
         KNOWN.keepReadable(name);
     }
 
-    /** Returns whether any word of a setting's name suggests a credential, or its value contains one. */
-    public static boolean mayBeIn(String name, String value) {
-        return IN_NAME.matcher(snakeCase(name)).find() || !mask(value).equals(value);
+    /** Returns whether the name of a setting, or a place in its value, identifies a credential. */
+    public static boolean isCredential(String name, String value) {
+        return CredentialSyntax.suggestsCredential(name)
+                || CredentialSyntax.find(value).stream().anyMatch(place -> !place.mayBeProse());
     }
 
     /** Returns a name in lower case, with an underscore between its words. */
     public static String snakeCase(String name) {
-        return Ascii.toLowerCase(WORD_BREAK.matcher(name).replaceAll("_"));
+        return CredentialSyntax.snakeCase(name);
     }
 
-    /** @param mayBeProse whether the value may continue a sentence, as in "invalid token: expired" */
-    private record Span(int start, int end, boolean mayBeProse) {
-        /** Returns the group of a match that has participated in it. */
-        static Span of(MatchResult match) {
-            int group = match.groupCount();
-            while (match.start(group) < 0) {
-                group--;
-            }
-            return new Span(match.start(group), match.end(group), false);
-        }
+    private static void learnCredential(String value) {
+        KNOWN.add(new Value("", value), () -> SecretForms.ofCredential(value));
+    }
 
-        String in(String text) {
-            return text.substring(start, end);
+    private static void learnSetting(String name, String value, BiConsumer<Value, Supplier<Set<String>>> known) {
+        known.accept(new Value(name, value), () -> formsOf(name, value));
+    }
+
+    /** A name can only add to what is masked. It covers a password that is short or looks like a word. */
+    private static Set<String> formsOf(String name, String value) {
+        Set<String> forms = new LinkedHashSet<>();
+        if (!OPTIONS.contains(name) && !PUBLIC.matcher(name).matches()) {
+            boolean isPassword = CredentialSyntax.suggestsPassword(name) && !value.matches("(?s).*[./\\\\].*");
+            forms.addAll(SecretForms.ofSetting(value, isPassword || !OrdinaryValues.isOrdinary(value)));
+        }
+        CredentialSyntax.valuesIn(name.matches("(OLD)?PWD") ? "" : name, value)
+                .forEach(credential -> forms.addAll(SecretForms.ofCredential(credential)));
+        return forms;
+    }
+
+    private static void learnOwnProperties() {
+        Properties properties = System.getProperties();
+        int hash = properties.hashCode();
+        if (hash != learnedProperties) {
+            textsOf(properties).forEach((name, value) -> learnSetting(name, value, KNOWN::addPermanently));
+            learnedProperties = hash;
         }
     }
 
-    /** Returns the places of the credentials in a text, in their order. */
-    private static List<Span> find(String text) {
-        List<Span> found = new ArrayList<>();
-        if (text.indexOf('@') >= 0) {
-            USER_INFO.matcher(text).results().map(Span::of).forEach(found::add);
+    private static Map<String, String> textsOf(Properties properties) {
+        Map<String, String> texts = new TreeMap<>();
+        properties.stringPropertyNames().forEach(name -> texts.put(name, properties.getProperty(name, "")));
+        return texts;
+    }
+
+    private static List<Match> learnedIn(String text) {
+        learnOwnProperties();
+        List<Match> found = KNOWN.find(text);
+        if (!found.isEmpty() && text.contains(Masks.STARS)) {
+            BitSet masked = new BitSet();
+            Masks.MASK.matcher(text).results().forEach(mask -> masked.set(mask.start(), mask.end()));
+            found.removeIf(match -> masked.get(match.start()) && masked.get(match.end() - 1));
         }
-        int start = 0;
-        for (int end = 0; end < text.length(); end++) {
-            char next = text.charAt(end);
-            if (!Character.isLetterOrDigit(next) && next != '_' && next != '.' && next != '-') {
-                if (mayBeName(text, start, end)) {
-                    addValues(text, text.substring(start, end), end, found);
-                }
-                start = end + (next == '\\' ? 2 : 1); // an excerpt of traffic shows a line break as an escape
-            }
-        }
-        found.removeIf(secret -> CONSTANT.matcher(secret.in(text)).matches());
-        found.sort((one, other) -> one.start - other.start);
         return found;
     }
 
-    private static boolean mayBeName(String text, int start, int end) {
-        int last = end > start && Character.isDigit(text.charAt(end - 1)) ? end - 1 : end;
-        return (last - start >= 3 && ENDINGS.get(endingOf(text, last)))
-                || (last - start >= 2 && text.regionMatches(true, last - 2, "pw", 0, 2));
+    private static List<Match> secretsIn(String text) {
+        List<Match> found = new ArrayList<>(learnedIn(text));
+        for (CredentialSyntax.Span place : CredentialSyntax.find(text)) {
+            if (!place.mayBeProse() || KNOWN.contains(place.in(text))) {
+                found.add(new Match(place.start(), place.end(), new Value("", "")));
+            }
+        }
+        return found;
     }
 
-    /** Combines the three characters before a position, regardless of their case. */
-    private static int endingOf(String text, int end) {
-        return (text.charAt(end - 3) & 31) << 10 | (text.charAt(end - 2) & 31) << 5 | (text.charAt(end - 1) & 31);
-    }
-
-    /** Adds the value that follows a word, if that word names a credential. */
-    private static void addValues(String text, String word, int wordEnd, List<Span> found) {
-        Matcher separator = SEPARATOR.matcher(text).region(wordEnd, text.length());
-        if (!separator.lookingAt() || separator.group().equals(" ") != word.equalsIgnoreCase("Bearer")) {
-            return;
+    /** Overlapping secrets share one mask, which is named after the first setting among them. */
+    private static String replace(String text, List<Match> secrets) {
+        if (secrets.isEmpty()) {
+            return text;
         }
-        Matcher name = NAME.matcher(separator.group().equals(" ") ? "token" : snakeCase(word));
-        if (!name.find()) {
-            return;
-        }
-        int start = separator.end();
-        int before = found.size();
-        if (name.group().equals("cookie")) {
-            for (Matcher pair = COOKIE.matcher(text);
-                    pair.region(start, text.length()).lookingAt();
-                    start = pair.end()) {
-                if (pair.end(1) > pair.start(1)) {
-                    found.add(Span.of(pair));
-                }
+        secrets.sort(Comparator.comparingInt(Match::start).thenComparingInt(match -> -match.end()));
+        StringBuilder masked = new StringBuilder();
+        int end = 0;
+        for (int next = 0; next < secrets.size(); ) {
+            Match first = secrets.get(next);
+            masked.append(text, end, first.start());
+            Value source = first.value();
+            end = first.end();
+            for (next++; next < secrets.size() && secrets.get(next).start() < end; next++) {
+                end = Math.max(end, secrets.get(next).end());
+                source = source.setting().isEmpty() ? secrets.get(next).value() : source;
             }
+            masked.append(MASKS.of(text.substring(first.start(), end), source));
         }
-        Matcher value = (separator.group().endsWith(">") ? ELEMENT : VALUE)
-                .matcher(text)
-                .region(separator.end(), text.length());
-        if (found.size() == before && value.lookingAt()) {
-            Span span = Span.of(value);
-            if (name.group("password") != null || !NUMBER.matcher(span.in(text)).matches()) {
-                boolean mayBeProse = span.start == separator.end()
-                        && separator.group().matches(":? +")
-                        && PROSE.matcher(span.in(text)).matches();
-                found.add(new Span(span.start, span.end, mayBeProse));
-            }
-            Matcher rest = AFTER_SCHEME.matcher(text).region(span.end, text.length());
-            if (name.group().equals("authorization") && span.start == separator.end() && rest.lookingAt()) {
-                found.add(new Span(
-                        rest.start(1), rest.end(1), PROSE.matcher(rest.group(1)).matches()));
-            }
-        }
+        return masked.append(text, end, text.length()).toString();
     }
 }

@@ -91,7 +91,8 @@ public final class SqlText {
 
     /** Returns one or more statements on one line. Dots replace as many parts as the length requires. */
     public static String shorten(String sql, int length) {
-        String text = sql.length() <= length ? sql : new SqlText(sql, length).shorten();
+        String masked = Secrets.mask(sql);
+        String text = masked.length() <= length ? masked : new SqlText(masked, length).shorten();
         String line = LINE_BREAK.matcher(text).replaceAll(" ").strip();
         boolean mayExceed = line.length() > length && isStatement(line);
         return Abbreviation.middle(line, mayExceed ? Math.max(length, CONDITION_LENGTH_MAX) : length);

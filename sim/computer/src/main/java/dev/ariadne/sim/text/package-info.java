@@ -1,4 +1,4 @@
-/** Formats numbers, times and lines of plain text, decodes files, and parses JSON. This package knows nothing about runs, so every other package may use it. */
+/** Formats numbers, times and lines of plain text, masks secrets, prints on the console, decodes files, and parses JSON. This package knows nothing about runs, so every other package may use it. */
 @Internal
 @NullMarked
 package dev.ariadne.sim.text;

@@ -3,15 +3,29 @@ package dev.ariadne.sim.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.html.HtmlEscapers;
+import com.google.common.primitives.Bytes;
+import com.google.gson.Gson;
+import dev.ariadne.sim.text.KnownValues.Value;
 import java.net.URLEncoder;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
+    private static String starred(String text) {
+        return Masks.MASK.matcher(Secrets.mask(text)).replaceAll("***");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -38,7 +52,7 @@ class SecretsTest {
                 "rejected Bearer %s."
             })
     void credential_is_masked_in_its_place(String template) {
-        assertThat(Secrets.mask(template.replace("%s", "k3Jx+9/Tq_w"))).isEqualTo(template.replace("%s", "***"));
+        assertThat(starred(template.replace("%s", "k3Jx+9/Tq_w"))).isEqualTo(template.replace("%s", "***"));
     }
 
     @ParameterizedTest
@@ -80,25 +94,164 @@ class SecretsTest {
             switch (i % 4) {
                 case 0 -> Secrets.learn("{\"password\":\"" + forms.get(0) + "\"}");
                 case 1 -> Secrets.learn("user=bob&password=" + forms.get(1));
-                case 2 -> Secrets.learn("db.pass", secret);
+                case 2 -> Secrets.learnSetting("db.pass", secret);
                 default ->
                     Secrets.learn(
                             "Authorization",
                             "Basic " + Base64.getEncoder().encodeToString(("bob:" + secret).getBytes(UTF_8)));
             }
             for (String form : forms) {
-                assertThat(Secrets.mask("no (" + form + ")")).as(secret).isEqualTo("no (***)");
-                assertThat(Secrets.mask(form.substring(0, 7) + "..." + form.substring(11)))
+                assertThat(starred("no (" + form + ")")).as(secret).isEqualTo("no (***)");
+                assertThat(starred(form.substring(0, 7) + "..." + form.substring(11)))
                         .as(secret)
-                        .isEqualTo("***...***");
+                        .isIn("***...***", "***"); // the dots can also stand for bytes of the secret
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Zq81-maps-7Kd0x4Tm",
+                "Summer2024",
+                "Passw0rd",
+                "hunter2hunter2",
+                "Tr0ub4dor&3",
+                "correct-horse-battery-staple",
+                "purple monkey dishwasher again",
+                "CorrectHorseBatteryStaple",
+                "qzjxkvbwpmtr",
+                "xkqp-zrmt-vwbn-hjdf",
+                "4111111111111111",
+                "4000-0566-5566-5556",
+                "9f86d081884c7d659a2feaa0c55ad015",
+                "0b7e1f6a-52c3-4d8e-9a41-7c2f5d3e8b90",
+                "hT3kQx9vLm2Rw/P7ZcNd4/yB8sJf6Ga1UeVo5XiK0",
+                "/r8Kd02LxQw7/Vb52n9RwHs63c1Yp+a==",
+                "SG.u7Hq2Lx9Tz.Bv4Nc8Km1Wd6Rf3Yp",
+                "admin:opensesame",
+                "größe-Ünï-42x7ß",
+                "https://hooks.chat.test/services/T0A1B2C3D/m4Xc7Vn1Qa8Zs5Dw"
+            })
+    void long_value_of_any_setting_is_masked_in_every_encoding(String value) {
+        Secrets.learnSetting("REGION", value);
+        byte[] bytes = value.getBytes(UTF_8);
+        String inUrl = URLEncoder.encode(value, UTF_8);
+        for (String form : List.of(
+                value,
+                inUrl,
+                URLEncoder.encode(inUrl.replace("+", "%20"), UTF_8),
+                new Gson().toJson(value).replace("\"", "").replace("/", "\\/"),
+                HtmlEscapers.htmlEscaper().escape(value),
+                HexFormat.of().formatHex(bytes),
+                HexFormat.ofDelimiter(" ").withUpperCase().formatHex(bytes),
+                HexFormat.of().withPrefix("\\x").formatHex(bytes),
+                Arrays.toString(bytes).replaceAll("[\\[\\]]", ""),
+                BinaryText.of(Bytes.concat(new byte[17], bytes)).replace("<00>", ""))) {
+            assertThat(starred("no (" + form + ")")).as(form).isEqualTo("no (***)");
+        }
+        for (String user : List.of("", "a", "ab")) {
+            assertThat(starred(Base64.getEncoder().encodeToString((user + value).getBytes(UTF_8))))
+                    .matches(".{0,3}\\*{3}.{0,3}");
+        }
+        assertThat(Abbreviation.middle("abc " + value + " def", 9) + Lines.wrap(value, 7))
+                .doesNotContain(value.substring(0, 2), value.substring(value.length() - 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "production",
+                "read_committed",
+                "pull_request",
+                "ubuntu-latest",
+                "build-and-test",
+                "postgres16",
+                "eu-central-1",
+                "GitHub Actions",
+                "12345678901",
+                "3.2.1-SNAPSHOT",
+                "17.0.12+7-LTS",
+                "en_US.UTF-8",
+                "America/New_York",
+                "10.20.30.40",
+                "broker-1:9092,broker-2:9092",
+                "orders-db.eu-west-1.rds.amazonaws.com",
+                "https://api.github.com/graphql",
+                "jdbc:postgresql://db:5432/orders",
+                "refs/pull/1234/merge",
+                "acme/customer-notification-service",
+                "org.apache.kafka.common.serialization.ByteArrayDeserializer",
+                "org.springframework.boot.logging.log4j2.Log4J2LoggingSystem",
+                "com.acme.OrderServiceIntegrationTest$WhenEmpty",
+                "target/test-classes:target/classes",
+                "/home/runner/work/_temp/set_env_0b7e1f6a-52c3:/root/.gradle/9f86d081884c7d65/a.jar",
+                "C:\\Users\\runneradmin\\AppData\\Local\\Temp\\junit8812734"
+            })
+    void ordinary_value_of_a_setting_stays_readable(String value) {
+        Secrets.learnSetting("CACHE_KEY", value);
+        assertThat(Secrets.isIn("with " + value)).isFalse();
+    }
+
+    @Test
+    void nearly_every_random_value_is_a_secret() {
+        Random random = new Random(3);
+        String lower = "abcdefghijklmnopqrstuvwxyz";
+        String mixed = lower + lower.toUpperCase(Locale.ROOT) + "0123456789";
+        for (String alphabet : List.of(lower, "0123456789abcdef", mixed, mixed + "+/", mixed + "-_.")) {
+            long missed = Stream.generate(() -> random.ints(16, 0, alphabet.length())
+                            .mapToObj(index -> alphabet.substring(index, index + 1))
+                            .collect(Collectors.joining()))
+                    .limit(2_000)
+                    .filter(OrdinaryValues::isOrdinary)
+                    .count();
+            assertThat(missed).as(alphabet).isLessThan(10);
+        }
+    }
+
+    @Test
+    void fields_and_pieces_of_a_setting_are_masked_without_its_words() {
+        Secrets.learnSetting("HOOK", "https://alerts.example.org/services/Jw5Ty8Ub2Ie7Oq4Pl9Ak?mode=x");
+        Secrets.learnSetting("ACCOUNT", "{\"client\":\"billing\",\"k\":\"Fd3Gs6Hj1Kz8Xc\"}");
+        Secrets.learnSetting("MESSAGE", "Connection pool: accept 3fa9b2-c1d0 and ConcurrentModificationException");
+        assertThat(starred("POST /services/Jw5Ty8Ub2Ie7Oq4Pl9Ak, |y8Ub2Ie7O|, billing Fd3Gs6Hj1Kz8Xc"))
+                .isEqualTo("POST /services/***, |***|, billing ***");
+        assertThat(Secrets.isIn(
+                        "https://alerts.example.org... Connection... 3fa9b2-c1d0 ConcurrentModificationException"))
+                .isFalse();
+    }
+
+    @Test
+    void property_that_is_set_later_is_masked_by_its_name() {
+        System.setProperty("late.value", "Mn4Bv7Cx1Zl8");
+        try {
+            assertThat(Secrets.mask("got Mn4Bv7Cx1Zl8")).isEqualTo("got ***late.value***");
+        } finally {
+            System.clearProperty("late.value");
+        }
+    }
+
+    @Test
+    void only_equal_values_have_equal_masks() {
+        Secrets.learnSetting("LEASE", "Qe5+Wr2/Ty9=");
+        Secrets.learnSetting("LEASE", "Ui3+Op6/As1=");
+        List<String> masks = Stream.of("a1", "a2", "Qe5+Wr2/Ty9=", "Qe5%2BWr2%2FTy9%3D", "Ui3+Op6/As1=", "a1")
+                .map(token -> Secrets.mask("Lease[token=" + token + "]"))
+                .toList();
+        assertThat(masks.subList(0, 5)).doesNotHaveDuplicates().allMatch(mask -> mask.equals(Secrets.mask(mask)));
+        assertThat(masks.get(5)).isEqualTo(masks.get(0));
+        assertThat(masks.get(2)).isEqualTo("Lease[token=***LEASE***]");
+    }
+
+    @Test
+    void mask_does_not_depend_on_the_hidden_characters() {
+        assertThat(new Masks().of("1234", new Value("", ""))).isEqualTo(new Masks().of("9876", new Value("", "")));
     }
 
     @Test
     void common_word_is_masked_only_in_its_place() {
         Secrets.learn("X-Api-Key", "sesame");
-        assertThat(Secrets.mask("open sesame; X-Api-Key: sesame")).isEqualTo("open sesame; X-Api-Key: ***");
+        assertThat(starred("open sesame; X-Api-Key: sesame")).isEqualTo("open sesame; X-Api-Key: ***");
     }
 
     @Test
@@ -112,12 +265,14 @@ class SecretsTest {
     @Test
     void forgetting_old_tokens_keeps_the_settings() {
         KnownValues known = new KnownValues();
-        known.add("setting-1");
-        known.pin();
+        known.addPermanently(new Value("A", "setting-1"), () -> Set.of("setting-1"));
         for (int i = 100_000; i < 130_000; i++) {
-            known.add("t" + i);
+            String token = "t" + i;
+            known.add(new Value("", token), () -> Set.of(token));
         }
-        assertThat(known.mask("setting-1 t100000 t129999")).isEqualTo("*** t100000 ***");
+        assertThat(known.find("setting-1 t100000 t129999"))
+                .extracting(match -> match.value().text())
+                .containsExactly("setting-1", "t129999");
     }
 
     @Test
@@ -130,7 +285,6 @@ class SecretsTest {
             String masked = Secrets.mask(text.toString());
             assertThat(Secrets.mask(masked)).as(text.toString()).isEqualTo(masked);
         }
-        assertThat(Secrets.mask("{\"token\":\"" + "a\\n".repeat(100_000) + "\"}"))
-                .isEqualTo("{\"token\":\"***\"}");
+        assertThat(starred("{\"token\":\"" + "a\\n".repeat(100_000) + "\"}")).isEqualTo("{\"token\":\"***\"}");
     }
 }

@@ -3,7 +3,7 @@ package dev.ariadne.sim.debug;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.hook.Inspection;
-import dev.ariadne.sim.text.Secrets;
+import dev.ariadne.sim.text.Console;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +48,7 @@ public final class Breakpoint {
         wasAnyHit = true;
         boolean inspects = Agent.isInstalled() && Inspection.begin(); // false if a probe has begun an inspection
         try {
-            System.out.println("halted at " + Secrets.mask(where));
+            Console.println("halted at " + where);
             halt(new Halt(where), line);
         } finally {
             if (inspects) {
@@ -62,7 +62,7 @@ public final class Breakpoint {
         boolean startsJdwp = Jdwp.wake();
         int depth = line == null ? -1 : depthOf(line) - 1;
         String frame = depth < 0 ? "'where'" : "'up " + depth + "' and 'locals'";
-        System.out.println(
+        Console.println(
                 startsJdwp
                         ? "attach: jdb -attach 127.0.0.1:" + System.getProperty(PORT) + ", then " + frame
                         : "waiting for the debugger: pause the program, or add a breakpoint for the exception "

@@ -2,8 +2,8 @@ package dev.ariadne.sim.story;
 
 import static dev.ariadne.sim.story.Page.escape;
 
-import com.google.common.base.Ascii;
 import dev.ariadne.sim.observe.RowChange;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Quantities;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ public final class RowsHtml {
         String whole = "<code>" + escape(text) + "</code>";
         return text.length() <= VALUE_LENGTH_MAX
                 ? whole
-                : "<details class=\"fold\"><summary><code>" + escape(Ascii.truncate(text, VALUE_LENGTH_MAX, "…"))
+                : "<details class=\"fold\"><summary><code>" + escape(Abbreviation.start(text, VALUE_LENGTH_MAX, "…"))
                         + "</code></summary>" + whole + "</details>";
     }
 }

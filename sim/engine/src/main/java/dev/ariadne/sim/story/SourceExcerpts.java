@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.ariadne.sim.engine.cause.SourceFile;
+import dev.ariadne.sim.text.Abbreviation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class SourceExcerpts {
         int last = Math.min(file.lines().size(), line + CONTEXT_LINES);
         for (int number = Math.max(1, line - CONTEXT_LINES); number <= last; number++) {
             String text = file.lines().get(number - 1).stripTrailing();
-            lines.put(number, text.length() > LINE_CHARS_MAX ? text.substring(0, LINE_CHARS_MAX) + "…" : text);
+            lines.put(number, Abbreviation.start(text, LINE_CHARS_MAX + 1, "…"));
         }
     }
 

@@ -8,7 +8,6 @@ import dev.ariadne.sim.suite.requests.Conclusion;
 import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.run.Attempt;
 import dev.ariadne.sim.suite.summary.Endpoint;
-import dev.ariadne.sim.text.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -98,7 +97,7 @@ final class RequestCoverage {
                         .toList(),
                 checked.stream().mapToLong(each -> each.tried().size()).sum(),
                 checked.stream().mapToLong(Conclusion::indeterminate).sum(),
-                gaps.stream().map(Secrets::mask).distinct().toList());
+                gaps.stream().distinct().toList());
     }
 
     /** Returns an empty string if the call has been raced. */

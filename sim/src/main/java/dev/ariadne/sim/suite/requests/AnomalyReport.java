@@ -1,11 +1,11 @@
 package dev.ariadne.sim.suite.requests;
 
-import com.google.common.base.Ascii;
 import dev.ariadne.sim.engine.cause.SideBySide;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.suite.requests.Anomaly.Participant;
 import dev.ariadne.sim.suite.requests.Anomaly.Statement;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.text.SqlTables;
@@ -205,7 +205,7 @@ public final class AnomalyReport {
 
     private static String oneLine(String text) {
         Secrets.learn(text); // a request without a socket can leave its credentials in the rows
-        return Ascii.truncate(Secrets.mask(text).replaceAll("\\s+", " "), REQUEST_LENGTH_MAX, "...");
+        return Abbreviation.start(Abbreviation.oneLine(text), REQUEST_LENGTH_MAX);
     }
 
     private Stream<String> methodsOf(Statement statement) {

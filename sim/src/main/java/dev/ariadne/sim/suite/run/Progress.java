@@ -4,10 +4,7 @@ import com.google.common.collect.Comparators;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.Charset;
+import dev.ariadne.sim.text.Console;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.Timer;
@@ -35,9 +32,9 @@ public final class Progress {
      */
     public static void print(String text) {
         if (SimOption.ALL.value().isPresent() && BuildTool.current() != BuildTool.IDE) {
-            new PrintStream(new FileOutputStream(FileDescriptor.err), true, Charset.defaultCharset()).println(text);
+            Console.printUncaptured(text);
         } else {
-            System.out.println(text);
+            Console.println(text);
         }
     }
 

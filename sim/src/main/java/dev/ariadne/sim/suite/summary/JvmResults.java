@@ -75,7 +75,7 @@ public record JvmResults(
 
         @Override
         protected Object replaceObject(Object value) {
-            return value instanceof String text ? Secrets.maskLearned(text) : value;
+            return value instanceof String text ? Secrets.mask(text) : value;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.ariadne.sim.hook.process;
 
 import dev.ariadne.sim.hook.Guest;
 import java.util.Properties;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,14 @@ import org.jspecify.annotations.Nullable;
 public final class StartupProperties {
     private static volatile int slot = -1;
 
+    private static volatile @Nullable BiConsumer<String, String> listener;
+
     private StartupProperties() {}
+
+    /** Passes each property that any thread sets from now on to a listener. */
+    public static void listen(BiConsumer<String, String> onSet) {
+        listener = onSet;
+    }
 
     public static void record() {
         Guest guest = Guest.current();
@@ -33,5 +41,9 @@ public final class StartupProperties {
 
     public static void record(@Nullable String name, @Nullable String value) {
         record();
+        BiConsumer<String, String> onSet = listener;
+        if (onSet != null && name != null && value != null) {
+            onSet.accept(name, value);
+        }
     }
 }

@@ -10,6 +10,7 @@ import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Console;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,10 +82,9 @@ public final class ReplayDebugger {
     private void compare(RunResult original, RunResult repeated, String option, String cause) {
         String hash = original.trace().hashText();
         if (original instanceof Hung) {
-            System.out.println(runner.folder.test() + ": the run hangs, so it has no hash to compare");
+            Console.println(runner.folder.test() + ": the run hangs, so it has no hash to compare");
         } else if (repeated.isSameRun(original)) {
-            System.out.println(
-                    runner.folder.test() + ": the run with " + option + " ended with the same hash, " + hash);
+            Console.println(runner.folder.test() + ": the run with " + option + " ended with the same hash, " + hash);
         } else {
             String outcome = repeated instanceof Hung
                     ? "it hung"

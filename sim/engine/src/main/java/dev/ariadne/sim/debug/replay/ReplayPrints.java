@@ -10,8 +10,8 @@ import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.text.Quantities;
-import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -71,11 +71,11 @@ final class ReplayPrints {
             PrintingRun run = new PrintingRun(requests, logged, line -> {
                 file.add(line);
                 if (++lines <= CONSOLE_LINES_MAX) {
-                    System.out.println(Abbreviation.middle(Secrets.mask(line), CONSOLE_WIDTH));
+                    Console.println(Abbreviation.middle(line, CONSOLE_WIDTH));
                 }
             });
             RunResult result = run.perform(traces -> runner.repeat(replay, traces));
-            System.out.println(runner.folder.test() + ": printed " + Quantities.count(lines, "line")
+            Console.println(runner.folder.test() + ": printed " + Quantities.count(lines, "line")
                     + (lines > CONSOLE_LINES_MAX ? ", of which only " + CONSOLE_LINES_MAX + " are shown," : "")
                     + " to " + runner.folder.pathOf(name));
             warnOfGaps(run);
@@ -106,6 +106,6 @@ final class ReplayPrints {
     }
 
     private static void warn(String text) {
-        System.out.println("  warning: " + text);
+        Console.println("  warning: " + text);
     }
 }

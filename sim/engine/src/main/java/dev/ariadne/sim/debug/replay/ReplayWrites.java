@@ -9,8 +9,8 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.TraceFile;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.text.Quantities;
-import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -86,12 +86,12 @@ final class ReplayWrites {
     private void print(String path) {
         last.stream()
                 .flatMap(write -> lines(write, CONSOLE_FRAMES))
-                .forEach(line -> System.out.println(Abbreviation.middle(Secrets.mask(line), CONSOLE_WIDTH)));
-        System.out.println(runner.folder.test() + ": listed " + Quantities.count(writes, "write") + " of " + request
+                .forEach(line -> Console.println(Abbreviation.middle(line, CONSOLE_WIDTH)));
+        Console.println(runner.folder.test() + ": listed " + Quantities.count(writes, "write") + " of " + request
                 + (writes > last.size() ? ", of which only the last " + last.size() + " are shown," : "") + " in "
                 + path);
         if (writes == 0 && request.key() != null) {
-            System.out.println("  warning: -Dsim.writes: the field never held a map with a key whose toString() is '"
+            Console.println("  warning: -Dsim.writes: the field never held a map with a key whose toString() is '"
                     + request.key() + "'. Leave out the key to see all entries.");
         }
     }

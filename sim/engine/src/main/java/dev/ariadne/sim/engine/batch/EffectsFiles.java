@@ -13,6 +13,7 @@ import dev.ariadne.sim.hook.file.RealFileReads;
 import dev.ariadne.sim.loading.Checksums;
 import dev.ariadne.sim.machine.RealInput;
 import dev.ariadne.sim.machine.RealInput.Extent;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.text.Secrets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -111,8 +112,7 @@ public final class EffectsFiles implements SavedEffects {
                 out.writeObject(value);
             }
             String text = bytes.toString(StandardCharsets.ISO_8859_1);
-            if (Secrets.maskLearned(text)
-                    .equals(text)) { // CI jobs upload this folder, and masked effects would be wrong
+            if (!Secrets.isLearnedIn(text)) { // CI jobs upload this folder, and masked effects would be wrong
                 ByteArrayOutputStream compressed = new ByteArrayOutputStream();
                 try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
                     bytes.writeTo(out);
@@ -120,7 +120,7 @@ public final class EffectsFiles implements SavedEffects {
                 OutputFolder.writeAtomically(fileOf(name), compressed.toByteArray());
             }
         } catch (IOException | InvalidPathException e) {
-            System.err.println("warning: cannot save the effects of " + runner.folder.test()
+            Console.printError("warning: cannot save the effects of " + runner.folder.test()
                     + ", so the next job learns them again: " + e);
         }
     }

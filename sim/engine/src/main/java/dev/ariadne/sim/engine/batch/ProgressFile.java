@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,13 +47,13 @@ record ProgressFile(Path path, Path unscoped) {
         try {
             List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
             if (!SweepProgress.isIntact(lines)) {
-                System.err.println(
+                Console.printError(
                         "warning: the progress file " + file
                                 + " is incomplete or corrupted, so this job does not repeat the failures of earlier jobs. Check their results.");
             }
             return lines;
         } catch (IOException e) {
-            System.err.println("warning: cannot read " + file + ", so the sweep starts from its beginning: " + e);
+            Console.printError("warning: cannot read " + file + ", so the sweep starts from its beginning: " + e);
             return List.of();
         }
     }
@@ -64,7 +65,7 @@ record ProgressFile(Path path, Path unscoped) {
                 Files.deleteIfExists(unscoped);
             }
         } catch (IOException e) {
-            System.err.println("warning: cannot write " + path + ", so the next job cannot resume the sweep: " + e);
+            Console.printError("warning: cannot write " + path + ", so the next job cannot resume the sweep: " + e);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Statistics;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.story.JsonText;
+import dev.ariadne.sim.text.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ final class ResultsFile {
             try {
                 OutputFolder.writeAtomically(file, text);
             } catch (IOException e) {
-                System.err.println("warning: cannot write " + file + ": " + e);
+                Console.printError("warning: cannot write " + file + ": " + e);
                 files.remove(file);
             }
         }

@@ -7,6 +7,7 @@ import com.google.common.hash.Hashing;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,9 +85,9 @@ public record ShardResult(
         lines.add("runs\t" + runs);
         lines.add("hash\t" + hash);
         lines.add("seconds\t" + seconds);
-        failures.forEach(
-                failure -> lines.add("failure\t" + failure.replace("\t", " ").replaceAll("\\R", "\t")));
-        totals.forEach(total -> lines.add("total\t" + String.join("\t", total)));
+        failures.forEach(failure ->
+                lines.add("failure\t" + Secrets.mask(failure).replace("\t", " ").replaceAll("\\R", "\t")));
+        totals.forEach(total -> lines.add("total\t" + Secrets.mask(String.join("\t", total))));
         String name = batch.stem(shard) + ".tsv";
         try {
             OutputFolder.writeAtomically(folder.resolve(name), String.join("\n", lines) + "\n");

@@ -9,6 +9,7 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.loading.Checksums;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ final class TestChecksums {
                 addSettings(file, entry.relativize(file).toString(), hasher);
             }
         } catch (IOException e) {
-            System.err.println("warning: cannot read " + entry + ", so the results of earlier jobs do not count: " + e);
+            Console.printError("warning: cannot read " + entry + ", so the results of earlier jobs do not count: " + e);
             hasher.putLong(System.nanoTime());
         }
         return hasher.hash().toString();

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.cause;
 
 import com.google.common.base.CharMatcher;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.SqlText;
 import dev.ariadne.sim.world.Activity;
 import java.util.regex.Matcher;
@@ -61,9 +62,6 @@ final class Excerpts {
 
     /** Returns the first line of a text, abbreviated to the given length. */
     static String clip(String text, int length) {
-        String line = text.lines().findFirst().orElse("");
-        return line.length() <= length && line.length() == text.length()
-                ? line
-                : line.substring(0, Math.min(line.length(), length - 3)) + "...";
+        return Abbreviation.firstLine(text, length);
     }
 }

@@ -14,6 +14,7 @@ import dev.ariadne.sim.engine.shrink.Shrunk;
 import dev.ariadne.sim.engine.shrink.Suspects;
 import dev.ariadne.sim.engine.shrink.Variants;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.text.Console;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +67,7 @@ final class FirstReport {
         if (!hasBegun) {
             hasBegun = true;
             runner.withPurpose(Diagnoser.PURPOSE, this::writeAndShrink)
-                    .ifPresent(any -> System.out.println(
+                    .ifPresent(any -> Console.println(
                             "  First report: " + runner.folder.pathOf(Diagnoser.stemOf(whole) + ".txt")));
         }
     }

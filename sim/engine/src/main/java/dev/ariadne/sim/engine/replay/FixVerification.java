@@ -29,6 +29,7 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.race.Race;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
@@ -227,10 +228,10 @@ final class FixVerification {
 
     /** @param lost the lines for which the code has no place any more */
     private void renew(RunResult renewed, List<TimedFault> lost) {
-        lost.forEach(line ->
-                System.out.println("This line of the plan can no longer happen: " + PlanText.write(line.fault())));
+        lost.forEach(
+                line -> Console.println("This line of the plan can no longer happen: " + PlanText.write(line.fault())));
         if (areAllLost(plan.faults(), lost, renewed.asEnded().sim())) {
-            System.out.println(
+            Console.println(
                     "The plan cannot be renewed, because it would test nothing. Remove it from the test's plans.");
             return;
         }
@@ -240,7 +241,7 @@ final class FixVerification {
                 List.of(Knob.SAVED_FINDING, Knob.SAVED_RANDOM_SEEDS, Knob.SAVED_BATCH_RUNS, Knob.SAVED_RACING_DATA)) {
             saved = named.has(knob) ? saved.withKnob(knob, named.knob(knob)) : saved;
         }
-        System.out.println("Replace your copy of the plan with this renewed one: "
+        Console.println("Replace your copy of the plan with this renewed one: "
                 + kept.write(plan.seed() + KeptPlans.RENEWED, saved));
     }
 
@@ -327,15 +328,15 @@ final class FixVerification {
     }
 
     private void printSuccess(SeedBatch batch) {
-        System.out.println(runner.folder.test() + ": the fix is verified. These runs passed:");
-        passed.forEach(line -> System.out.println("  " + line));
+        Console.println(runner.folder.test() + ": the fix is verified. These runs passed:");
+        passed.forEach(line -> Console.println("  " + line));
         if (!omitted.isEmpty()) {
-            System.out.println("The runs of this test are costly, so the verification has omitted:");
-            omitted.forEach(line -> System.out.println("  " + line));
-            System.out.println("For the whole search, run the test without " + SimOption.VERIFY + ".");
+            Console.println("The runs of this test are costly, so the verification has omitted:");
+            omitted.forEach(line -> Console.println("  " + line));
+            Console.println("For the whole search, run the test without " + SimOption.VERIFY + ".");
         }
         if (batch.outcome().hasUntriedFaults()) {
-            System.out.println("Not checked: The sweep has not tried all its faults on the changed code. Raise "
+            Console.println("Not checked: The sweep has not tried all its faults on the changed code. Raise "
                     + SimOption.SEEDS + " until it is complete.");
         }
     }

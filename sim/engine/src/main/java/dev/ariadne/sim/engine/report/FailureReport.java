@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.report;
 
-import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.engine.cause.Conclusion;
@@ -91,7 +90,7 @@ public final class FailureReport {
                 .strip()
                 .replaceAll("\\s+", " ");
         return test + ": seed " + failed.seed() + " failed, and its report follows. " + failed.headline() + ": "
-                + Ascii.truncate(message, WIDTH, "...");
+                + Abbreviation.start(message, WIDTH);
     }
 
     /** Formats one of the lines at the end of a report. */

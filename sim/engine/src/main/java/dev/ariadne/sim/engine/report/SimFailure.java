@@ -59,7 +59,10 @@ public final class SimFailure extends AssertionError {
         Throwable cause = shortened(thrown.getCause(), depth + 1);
         String text = String.join("\n", Abbreviation.of(thrown.toString()));
         Throwable result = thrown;
-        if (cause != thrown.getCause() || !text.equals(thrown.toString()) || thrown.getSuppressed().length > 0) {
+        if (cause != thrown.getCause()
+                || !text.equals(thrown.toString())
+                || Secrets.isIn(String.valueOf(thrown.getMessage()))
+                || thrown.getSuppressed().length > 0) {
             result = new Copy(text, cause);
             copySuppressed(thrown, result, depth + 1);
         }

@@ -16,7 +16,6 @@ import dev.ariadne.sim.observe.Contradiction;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.text.Abbreviation;
-import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;
@@ -126,7 +125,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
             folder.write(stem + ".plan", PlanText.write(runner.plans().toSave(result)));
             Simulator.of(ended.sim())
                     .attachments()
-                    .forEach((name, text) -> folder.write(stem + "." + name, Secrets.maskLearned(text.get())));
+                    .forEach((name, text) -> folder.writeAttachment(stem + "." + name, text.get()));
             saved.put("Page", folder.pathOf(stem + ".html"));
         }
         saveLogs(MachineLogs.of(chronicle), folder, stem).ifPresent(logs -> saved.put(LOGS, logs));

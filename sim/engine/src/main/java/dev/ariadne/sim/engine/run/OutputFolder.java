@@ -25,12 +25,9 @@ import java.util.stream.Stream;
  * @param scope separates the test from the project's other tests with its name, or is empty
  */
 public record OutputFolder(String test, Path folder, Path base, String scope) {
-    static {
-        Secrets.learnSettings(System.getenv()); // every test and every summary has a folder before it has a report
-    }
-
     public OutputFolder {
         Secrets.keepReadable(test);
+        Secrets.keepReadable(folder.toString());
     }
 
     public OutputFolder(String test, Path folder, Path base) {
@@ -97,6 +94,12 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
         write(folder.resolve(name), name.matches(".*\\.(plan|html|json)") ? text : Secrets.mask(text));
     }
 
+    /** Writes a file that a run has created. Its format is unknown, so a page or JSON can already have escaped its secrets. */
+    public void writeAttachment(String name, String text) {
+        write(name, Secrets.maskLearned(text));
+    }
+
+    /** Writes data that must stay intact. The caller must have masked any free text in it. */
     public static void write(Path file, String text) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -107,7 +110,7 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
         }
     }
 
-    /** Replaces a file atomically, so that no reader sees a partly written file, even if this process is killed. */
+    /** Replaces a file atomically, so that no reader sees a partly written file, even if this process is killed. The text is not masked. */
     public static void writeAtomically(Path file, String text) throws IOException {
         writeAtomically(file, text.getBytes(StandardCharsets.UTF_8));
     }

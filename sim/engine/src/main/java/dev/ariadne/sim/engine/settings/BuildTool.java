@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.settings;
 
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Secrets;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -136,6 +137,7 @@ public enum BuildTool {
     public static Optional<String> commit() {
         if (knownCommit == null) {
             String found = describeCheckout().orElse("");
+            Secrets.keepReadable(found); // a CI job has its commit in a variable
             knownCommit = Thread.currentThread().isInterrupted() ? null : found;
         }
         return Optional.ofNullable(knownCommit).filter(commit -> !commit.isEmpty());

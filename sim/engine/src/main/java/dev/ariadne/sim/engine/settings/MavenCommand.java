@@ -156,8 +156,9 @@ public final class MavenCommand {
         }
         String name = property.group(2);
         String value = property.group(3);
-        boolean isSecret = Secrets.mayBeIn(name, value);
+        boolean isSecret = Secrets.isCredential(name, value);
         if (!isSecret
+                && !Secrets.isIn(value)
                 && (PRINTABLE.matcher(value).matches() || OptionNames.isKnown(name) || new File(value).exists())) {
             return Optional.of(BuildTool.quoted(argument));
         } else if (isSecret && !name.endsWith("argLine") && !isUsed.test(name, value)) {

@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import dev.ariadne.sim.option.OptionNames;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.option.SimOption.Scope;
+import dev.ariadne.sim.text.Console;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class OptionCheck {
         Stream.of(checkNames(namesOfThisJvm()), withoutEffect(options, kind), ignoredByReplay(options, kind))
                 .flatMap(List::stream)
                 .filter(PRINTED::add)
-                .forEach(warning -> System.out.println("warning: " + warning));
+                .forEach(warning -> Console.println("warning: " + warning));
     }
 
     /** Returns the names of the system properties and of the environment variables. */

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.engine.settings;
 
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Secrets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -26,6 +27,8 @@ public record ReplayLine(Function<Map<String, String>, String> format, Map<Strin
     }
 
     private static String text(Class<?> testClass, String method, Map<String, String> options) {
+        Secrets.keepReadable(BuildTool.member(testClass.getName(), "#", method));
+        Secrets.keepReadable(BuildTool.member(testClass.getName(), ".", method));
         String launcher = SimOption.COMMAND.value().orElse(null);
         if (launcher != null) {
             return withSelection(
@@ -51,6 +54,9 @@ public record ReplayLine(Function<Map<String, String>, String> format, Map<Strin
     }
 
     public ReplayLine with(SimOption option, String value) {
+        if (option != SimOption.STOP_AT) { // a page names each of its events
+            Secrets.keepReadable(value);
+        }
         Map<String, String> more = new LinkedHashMap<>(options);
         more.put(option.property, value);
         return new ReplayLine(format, more);

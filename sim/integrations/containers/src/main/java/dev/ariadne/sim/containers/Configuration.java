@@ -1,6 +1,8 @@
 package dev.ariadne.sim.containers;
 
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.text.Secrets;
+import dev.ariadne.sim.thread.SimThread;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,7 @@ final class Configuration {
     /** @param differences receives a sentence for each difference from the image */
     Configuration(ContainerSpec spec, Consumer<String> differences) {
         this.spec = spec;
+        SimThread.simulate(() -> spec.environment().forEach(Secrets::learnSetting));
         this.differences = differences;
         image = ImageName.of(spec.image());
         unreadVariables = new TreeSet<>(spec.environment().keySet());
