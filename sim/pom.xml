@@ -54,9 +54,16 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- Only @SimProperty needs this. Users of that annotation already depend on jqwik. -->
+      <!-- Only @SimProperty needs these two. Users of that annotation already depend on jqwik. -->
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik-api</artifactId>
+      <version>${jqwik.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik-engine</artifactId>
       <version>${jqwik.version}</version>
       <scope>provided</scope>
       <optional>true</optional>

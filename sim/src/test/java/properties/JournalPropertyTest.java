@@ -69,11 +69,11 @@ class JournalPropertyTest {
     @Test
     @Tag("live")
     void jqwik_shrinks_the_input_and_the_report_has_its_cause() {
-        assertThat(SimPropertyTest.failure(Broken.class, "loses_the_third_note"))
+        assertThat(Sample.failure(Broken.class, "loses_the_third_note"))
                 .contains("Input:  [[\"\",\"\",\"\"]]", "never synced");
     }
 
-    static class Broken extends SimPropertyTest.Sample {
+    static class Broken extends Sample {
         @Property(tries = 50, seed = "1")
         @SimProperty
         void loses_the_third_note(Sim sim, @ForAll @Size(max = 9) List<@AlphaChars String> notes) {

@@ -1,18 +1,16 @@
 package properties;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+import static properties.Sample.failure;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimProperty;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Assume;
@@ -20,31 +18,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.BeforeTry;
-import net.jqwik.api.lifecycle.LifecycleContext;
-import net.jqwik.api.lifecycle.PropagationMode;
-import net.jqwik.api.lifecycle.SkipExecutionHook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import searching.Launches;
 
 class SimPropertyTest {
     private static final Path TOP = Path.of(System.getProperty("ariadne.top"));
-    private static final String LAUNCHED = "properties.launched";
-
-    /** The parent of the properties that only these tests may run. */
-    @AddLifecycleHook(value = OnlyIfLaunched.class, propagateTo = PropagationMode.ALL_DESCENDANTS)
-    abstract static class Sample {}
-
-    static class OnlyIfLaunched implements SkipExecutionHook {
-        @Override
-        public SkipResult shouldBeSkipped(LifecycleContext context) {
-            return Boolean.getBoolean(LAUNCHED) ? SkipResult.doNotSkip() : SkipResult.skip("a sample");
-        }
-    }
 
     sealed interface Step {
         record Add(int amount) implements Step {}
@@ -132,28 +112,6 @@ class SimPropertyTest {
         }
     }
 
-    /** @param option the name and the value of a system property, or nothing */
-    static String failure(Class<?> type, String name, String... option) {
-        Method method = Stream.of(type.getDeclaredMethods())
-                .filter(each -> each.getName().equals(name))
-                .findAny()
-                .orElseThrow();
-        System.setProperty(LAUNCHED, "true");
-        if (option.length > 0) {
-            System.setProperty(option[0], option[1]);
-        }
-        try {
-            List<Launches.Result> results = Launches.execute(LauncherDiscoveryRequestBuilder.request()
-                    .selectors(selectMethod(type, method))
-                    .filters(EngineFilter.includeEngines("jqwik")));
-            assertThat(results).hasSize(1);
-            return results.get(0).message();
-        } finally {
-            System.clearProperty(LAUNCHED);
-            Stream.of(option).limit(1).forEach(System::clearProperty);
-        }
-    }
-
     @Test
     void a_failure_has_a_small_input_minimal_faults_a_page_and_a_plan_that_replays() {
         String report = failure(OnHosts.class, "boots_once");
@@ -162,13 +120,12 @@ class SimPropertyTest {
 
         String plan = Launches.find("-Dsim.plan='?([^\\s']+)", report);
         assertThat(TOP.resolve(plan)).content().contains("knob property-input [8]");
-        assertThat(failure(OnHosts.class, "boots_once", "sim.plan", plan))
-                .contains(Launches.find("(hash \\w+)", report));
+        assertThat(failure(OnHosts.class, "boots_once", "plan=" + plan)).contains(Launches.find("(hash \\w+)", report));
     }
 
     @Test
     void a_seed_cannot_replay_a_property() {
-        assertThat(failure(OnHosts.class, "boots_once", "sim.seed", "1")).contains("A seed has no input.");
+        assertThat(failure(OnHosts.class, "boots_once", "seed=1")).contains("A seed has no input.");
     }
 
     @Test

@@ -1,18 +1,17 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
-import dev.ariadne.sim.engine.batch.Coverage;
 import dev.ariadne.sim.engine.batch.FindingLines;
-import dev.ariadne.sim.engine.batch.NotChecked;
 import dev.ariadne.sim.engine.batch.SerialSearch;
+import dev.ariadne.sim.engine.batch.TestResults;
+import dev.ariadne.sim.engine.batch.TestVerdict;
+import dev.ariadne.sim.engine.batch.TestVerdict.Demand;
 import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.finding.Acceptance;
-import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.PageFiles;
 import dev.ariadne.sim.engine.report.SimFailure;
@@ -24,6 +23,7 @@ import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.engine.run.SeedRunner;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Deadline;
+import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.engine.settings.ReplayLine;
@@ -35,12 +35,13 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.text.Console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -51,23 +52,26 @@ final class OnMachineRunner {
     /** The budget of the schedules counts no work inside the JDK, such as the generation of a key. This limit bounds the time of such a test. */
     private static final Duration SCHEDULES_MAX = Duration.ofSeconds(30);
 
+    /**
+     * One seed often has none of the requested faults, and that must not fail a correct test. A higher value only delays the failure of a test whose
+     * faults can never happen.
+     */
+    private static final int FURTHER_SEEDS_MAX = 30;
+
     private final AnnotatedTest test;
     private final Options options;
     private final List<Long> seeds;
+    private final JupiterLifecycle lifecycle;
     private final TestRuns runs;
     private final SeedRunner runner;
-    private final Findings findings;
-    private final NotChecked notChecked;
-    private final Coverage coverage = new Coverage();
+    private final TestResults results;
+    private final Demand demand;
 
     /** Leaves time for the result before the test's {@code @Timeout} expires. */
     private final Deadline deadline;
 
-    private boolean hasCompleteRun;
     private int passedRuns;
     private @Nullable Execution passed;
-    private @Nullable RunResult last;
-    private @Nullable RuntimeException assumption;
 
     OnMachineRunner(AnnotatedTest test) {
         this.test = test;
@@ -97,16 +101,20 @@ final class OnMachineRunner {
         ReplayLine replay = new ReplayLine(
                 given -> whole.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))),
                 whole.options());
-        runs = new TestRuns(test, test.id(), false, OwnPackages.NONE, atMost);
+        lifecycle = new JupiterLifecycle(test, test.id(), atMost);
+        Intensity intensity = Intensity.ofAnnotation(false).with(options);
+        runs = new TestRuns(test.type(), lifecycle, intensity, OwnPackages.NONE, test.isStrict());
         runner = new SeedRunner(runs, budget, hang, folder, replay);
-        findings = new Findings(Acceptance.ofSearch(runner, options));
-        notChecked = new NotChecked(runner);
+        results = new TestResults(runner, Acceptance.ofSearch(runner, options), "schedule");
+        demand = List.of(test.method().getParameterTypes()).contains(Sim.class)
+                ? Demand.SIMULATION
+                : Demand.ORDINARY_TEST;
         deadline = test.timeout().map(limit -> Deadline.after(limit).share(80)).orElseGet(Deadline::none);
     }
 
     /** Performs runs until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */
     ResultNode.Results run() {
-        return replayPlan().or(this::search).orElseGet(this::conclude);
+        return replayPlan().or(this::search).or(this::tryFurtherSeeds).orElseGet(this::conclude);
     }
 
     /** One passing run does not show that a bug is fixed, so the search follows a plan that passes. */
@@ -126,7 +134,7 @@ final class OnMachineRunner {
         for (Optional<RunSpec> next = search.next(); next.isPresent(); next = search.next()) {
             RunResult result = runner.run(next.get());
             if (!search.isAdditional()) {
-                runs.publishEntries();
+                lifecycle.publishEntries();
             }
             Optional<ResultNode.Results> failed = decide(next.get(), result, options.shrinkBudget(true));
             if (failed.isPresent()) {
@@ -136,8 +144,19 @@ final class OnMachineRunner {
             }
             search.ended(result);
         }
-        search.addOmissionsTo(notChecked);
+        search.addOmissionsTo(results.notChecked);
         return Optional.empty();
+    }
+
+    private Optional<ResultNode.Results> tryFurtherSeeds() {
+        Optional<ResultNode.Results> failed = Optional.empty();
+        for (int i = 1;
+                i <= FURTHER_SEEDS_MAX && failed.isEmpty() && results.needsMoreSeeds(demand) && !deadline.hasPassed();
+                i++) {
+            RunSpec spec = RunSpec.ofSeed(Iterables.getLast(seeds) + i);
+            failed = decide(spec, runner.run(spec), options.shrinkBudget(true));
+        }
+        return failed;
     }
 
     /**
@@ -146,13 +165,14 @@ final class OnMachineRunner {
      * @throws SimFailure if the run has failed otherwise
      */
     private Optional<ResultNode.Results> decide(RunSpec spec, RunResult result, long shrinkBudget) {
-        SeedFailure failure = findings.decide(spec, result).isPresent() ? result.failure() : null;
+        SeedFailure failure = results.add(spec, result).isPresent() ? result.failure() : null;
         runs.throwIfRejected();
         if (!(result instanceof Ended ended)) {
             throw diagnose(result, 0);
         }
-        Optional<Execution> execution = runs.latest();
+        Optional<Execution> execution = lifecycle.latest();
         if (failure != null) {
+            results.saveAccepted().forEach(line -> Console.println(runner.folder.test() + ": " + line));
             debug(result);
             // Without faults, only a thread switch can be removed.
             boolean mayShrink = Simulator.of(ended.sim()).schedule().hasConcurrentOwnCode();
@@ -161,16 +181,10 @@ final class OnMachineRunner {
                             .anyMatch(node -> failure.where().equals(node.failure)))
                     .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(ended, failure), null))
                     .orElseThrow(() -> diagnose(result, mayShrink ? shrinkBudget : 0)
-                            .followedBy(FindingLines.objections(findings))));
+                            .followedBy(FindingLines.objections(results.findings))));
         } else if (!(result instanceof Skipped)) {
             passed = execution.orElseThrow();
             passedRuns++;
-            hasCompleteRun |= findings.acceptance.isComplete(result);
-            notChecked.add(ended.sim());
-            coverage.add(ended.sim(), spec.generatesFaults());
-            last = result;
-        } else if (assumption == null && result instanceof Skipped skipped) {
-            assumption = skipped.assumption();
         }
         return Optional.empty();
     }
@@ -182,31 +196,21 @@ final class OnMachineRunner {
 
     private ResultNode.Results conclude() {
         Function<Throwable, SimFailure> report = thrown -> new SimFailure(List.of(), thrown);
-        if (passed == null || last == null) {
+        results.complete(OptionalLong.of(seeds.size()));
+        results.saveAccepted();
+        if (results.verdict(demand) instanceof TestVerdict.Skipped skipped) {
             // An assumption in the clean-up of a factory leaves the results of its dynamic tests valid.
             return new ResultNode.Results(
-                    runs.latest()
+                    lifecycle
+                            .latest()
                             .filter(aborted -> aborted.skipReason != null && aborted.failure == null)
                             .map(Execution::dynamicByParent)
                             .orElse(Map.of()),
                     report,
-                    SimTestParts.forJupiter(Objects.requireNonNull(assumption)));
+                    SimTestParts.forJupiter(skipped.assumption()));
         }
-        for (SeedFailure failure : coverage.failures(last.seed(), /* isWhole= */ true, seeds.size())) {
-            findings.decideForBatch(failure, last);
-        }
-        List<String> lines = Lists.newArrayList(Iterables.concat(
-                findings.saveAccepted(),
-                notChecked.shortLines(),
-                FindingLines.of(findings).lines()));
-        Optional<String> objection = findings.objection(hasCompleteRun).or(findings::failureOfBatch);
-        if (objection.isPresent()) {
-            throw new SimFailure(List.of(objection.get()), null).followedBy(lines);
-        } else if (!lines.isEmpty() || passedRuns > seeds.size()) {
-            System.out.println(runner.folder.test() + ": " + Quantities.count(passedRuns, "schedule") + " passed");
-            lines.forEach(line -> System.out.println("  " + line));
-        }
-        return new ResultNode.Results(passed.dynamicByParent(), report, null);
+        results.conclude(demand, /* isRemarkable= */ passedRuns > seeds.size());
+        return new ResultNode.Results(Objects.requireNonNull(passed).dynamicByParent(), report, null);
     }
 
     private SimFailure diagnose(RunResult failed, long shrinkBudget) {

@@ -21,12 +21,9 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 
 /** The jqwik extension behind {@link SimProperty}. jqwik generates and shrinks the input, but never calls the method itself. */
 final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolveParameterHook {
-    /** Places this hook outside jqwik's hook for {@code @BeforeTry}, so that those methods run only inside the simulation. */
-    private static final int TRY_PROXIMITY = -20;
-
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        PropertySearch search = new PropertySearch(context.containerClass(), context.targetMethod());
+        PropertySearch search = new PropertySearch(context);
         Store.create(PropertySearch.class, Lifespan.PROPERTY, () -> search);
         if (search.replayIfRequested()) {
             context.attributes().setTries(1); // only jqwik can create a result
@@ -36,23 +33,45 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         if (context.attributes().afterFailure().isEmpty()) {
             context.attributes().setAfterFailure(AfterFailureMode.PREVIOUS_SEED);
         }
-        PropertyExecutionResult result = property.execute();
-        return search.finish(result).map(result::mapToFailed).orElse(result);
+        return search.run(property);
+    }
+
+    /** The search may execute the property several times, and the other hooks must see only one execution. */
+    @Override
+    public int aroundPropertyProximity() {
+        return Integer.MAX_VALUE;
     }
 
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor unused, List<Object> parameters) {
-        return Store.<PropertySearch>get(PropertySearch.class).get().attempt(parameters);
+        return search().attempt(context, parameters);
     }
 
     @Override
     public int aroundTryProximity() {
-        return TRY_PROXIMITY;
+        return InnerHooks.PROXIMITY;
     }
 
     /** Supplies a placeholder, because each run passes its own {@code Sim}. */
     @Override
     public Optional<ParameterSupplier> resolve(ParameterResolutionContext parameter, LifecycleContext context) {
         return parameter.parameter().getType() == Sim.class ? Optional.of(any -> Simulator.open(0)) : Optional.empty();
+    }
+
+    private static PropertySearch search() {
+        return Store.<PropertySearch>get(PropertySearch.class).get();
+    }
+
+    /** Shows the search the result of each try after all other hooks have run. */
+    static final class Outermost implements AroundTryHook {
+        @Override
+        public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor hooks, List<Object> parameters) {
+            return search().performTry(() -> hooks.execute(parameters));
+        }
+
+        @Override
+        public int aroundTryProximity() {
+            return Integer.MIN_VALUE;
+        }
     }
 }

@@ -20,10 +20,12 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
  * <p>After a failure, jqwik shrinks the input while the seed stays the same. Ariadne then shrinks the faults, and writes the same report, plan and page
  * as for a {@link SimTest}. The plan stores the input as JSON.
  *
- * <p>Each run has a new instance of the test class, on which only the {@code @BeforeTry} and {@code @AfterTry} methods run.
+ * <p>The property runs one seed for each of its {@code tries}, and repeats its inputs if it has fewer. Each run has a new instance of the test class,
+ * which the {@code @BeforeProperty} and {@code @BeforeTry} methods set up.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @AddLifecycleHook(PropertyHook.class)
+@AddLifecycleHook(PropertyHook.Outermost.class)
 public @interface SimProperty {}

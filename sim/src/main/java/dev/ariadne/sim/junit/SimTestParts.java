@@ -9,6 +9,7 @@ import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SeedRunner;
 import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Budget;
@@ -72,12 +73,11 @@ final class SimTestParts {
                 AnnotationSupport.findAnnotation(test.method(), SimTest.class).orElseThrow();
         Options options = test.options();
         AnnotatedTestCount.begin(options, OptionCheck.TestKind.SIM_TEST);
-        TestRuns runs = new TestRuns(
-                test,
-                invocation,
-                declared.interleaveFields(),
-                ownCode(declared),
-                SpringTests.contain(test.shape()) ? NO_LIMIT : null);
+        JupiterLifecycle lifecycle =
+                new JupiterLifecycle(test, invocation, SpringTests.contain(test.shape()) ? NO_LIMIT : null);
+        Intensity intensity =
+                Intensity.ofAnnotation(declared.interleaveFields()).with(options);
+        TestRuns runs = new TestRuns(test.type(), lifecycle, intensity, ownCode(declared), test.isStrict());
         if (runs.isIsolated()) {
             JvmOptionsHint.printOnce();
         }
@@ -106,7 +106,7 @@ final class SimTestParts {
                     } catch (RuntimeException e) {
                         throw forJupiter(e);
                     } finally {
-                        runs.publishEntries();
+                        lifecycle.publishEntries();
                     }
                 }));
         return Stream.concat(DebuggedTest.part(test).stream(), parts);

@@ -3,7 +3,6 @@ package dev.ariadne.sim.engine.batch;
 import com.google.common.base.Ascii;
 import dev.ariadne.sim.engine.diagnosis.BatchReports;
 import dev.ariadne.sim.engine.finding.Finding;
-import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.ProgressLine;
@@ -23,6 +22,7 @@ import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.text.Console;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,8 +81,7 @@ final class BatchSearch {
         effectsFiles = new EffectsFiles(runner, options);
         reports = batch.reports;
         this.onFailure = onFailure;
-        Findings findings = new Findings(batch.acceptance);
-        results = new BatchResults(runner, selection, findings);
+        results = new BatchResults(runner, selection, batch.acceptance);
         stop = new StopRule(options);
         progress = runner.progress(selection.seeds().size());
         progress.endsAfter(time::left);
@@ -112,7 +111,7 @@ final class BatchSearch {
             results.crashSummary = sources.crashSummary();
             recordOmissions();
             recordCoverage();
-            results.unrepeated = sources.saved.unrepeated();
+            results.test.unrepeated = sources.saved.unrepeated();
             results.complete(
                     /* isWhole= */ results.omissions.isEmpty()
                             && options.shard().equals(Shard.ALL)
@@ -246,13 +245,14 @@ final class BatchSearch {
         if (options.shrinkBudget(true) > 0) {
             time.runEnded(results.findings.failing().size());
         }
-        lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
+        lacksFaults =
+                results.test.coverage.lacksFaults() && results.statistics().failures() == 0;
     }
 
     private void announceFurtherFailures() {
         for (Finding finding : results.findings.failing()) {
             if (finding.lacksOwnRun() && !options.isCommandLine() && announced.add(finding.id)) {
-                System.out.println(
+                Console.println(
                         "  The same run also shows: " + Ascii.truncate(finding.first.summary(), NOTICE_WIDTH, "..."));
             }
         }
@@ -260,7 +260,7 @@ final class BatchSearch {
 
     /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. No deadline prevents this, because the verdict depends on it. */
     private void repeatFirstRun() {
-        RunResult first = results.first;
+        RunResult first = results.test.first;
         if (first == null
                 || options.isCommandLine()
                 || results.statistics().failures() > 0
@@ -280,7 +280,7 @@ final class BatchSearch {
         }
         boolean hasRunsLeft = search.peek().isPresent();
         results.omissions.addAll(
-                omissions.list(sources, hasRunsLeft, selection.seeds().size() - results.seedsRun));
+                omissions.list(sources, hasRunsLeft, selection.seeds().size() - results.test.seedsRun));
         if (hasRunsLeft && progressFile != null && sources.sweep.awaitsFirstTrials()) {
             results.notChecked.addOmission(
                     "This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu.");
@@ -291,7 +291,7 @@ final class BatchSearch {
     private void recordCoverage() {
         Optional<Sweep> sweep = sources.sweep.sweep();
         SweepCoverage.Report report =
-                sweep.map(begun -> begun.report(results.seedsRun)).orElse(null);
+                sweep.map(begun -> begun.report(results.test.seedsRun)).orElse(null);
         results.isExploring = sources.sweep.isExploring();
         if (results.suitsSweep && (report == null || !report.hasBegun())) {
             results.sweepObstacle = Objects.requireNonNullElseGet(sources.sweepObstacle, () -> sweepObstacle(report));
@@ -300,7 +300,7 @@ final class BatchSearch {
             results.cover(report, options.shard());
         }
         if (progressFile != null) {
-            sweep.ifPresentOrElse(begun -> begun.save(results.seedsRun), resumed::keepCoverage);
+            sweep.ifPresentOrElse(begun -> begun.save(results.test.seedsRun), resumed::keepCoverage);
             Stream<Plan> found = results.findings.all().stream()
                     .filter(finding -> !finding.isAccepted && !finding.isOfBatch())
                     .map(finding -> finding.planForNextJob)
@@ -317,7 +317,7 @@ final class BatchSearch {
     private String sweepObstacle(SweepCoverage.@Nullable Report report) {
         if (report != null && report.runs() > 0) {
             return "no run without faults passed";
-        } else if (results.seedsRun >= selection.seeds().size()) {
+        } else if (results.test.seedsRun >= selection.seeds().size()) {
             return "no seed was left for it";
         }
         return isStopped ? "a failure ended the search" : "the time limit was reached";

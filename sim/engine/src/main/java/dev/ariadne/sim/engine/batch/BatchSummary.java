@@ -31,7 +31,7 @@ public final class BatchSummary {
                 .sorted()
                 .toList();
         return results.failures().isEmpty()
-                ? results.count(results.seedsRun - results.skippedRuns()) + " passed"
+                ? results.test.passed()
                 : results.failed(seeds, results.statistics().failures());
     }
 
@@ -44,24 +44,24 @@ public final class BatchSummary {
     }
 
     private String headline() {
-        BatchReport report = results.tally.report();
+        BatchReport report = results.test.tally.report();
         return runner.folder.test() + ": " + result() + " (" + Quantities.count(report.events(), "event") + ", "
                 + Quantities.count(report.nanos() / 1_000_000_000, "simulated second") + ", "
-                + results.coverage.fileSystems() + "hash " + report.hash() + ")";
+                + results.test.coverage.fileSystems() + "hash " + report.hash() + ")";
     }
 
     List<String> whole() {
-        List<String> lines = new ArrayList<>(results.coverage.lines());
+        List<String> lines = new ArrayList<>(results.test.coverage.lines());
         lines.addAll(results.effects.lines());
         results.crashSummary().ifPresent(lines::add);
         lines.addAll(results.progressLines());
-        lines.addAll(results.coverage.scheduleLines());
+        lines.addAll(results.test.coverage.scheduleLines());
         results.races.summary().ifPresent(lines::add);
 
         if (results.codeCoverage != null) {
             lines.addAll(results.codeCoverage.gapLines());
         }
-        lines.addAll(results.remarks);
+        lines.addAll(results.test.remarks);
         lines.addAll(results.notChecked.allLines());
         lines.addAll(findings());
         if (results.codeCoverage != null) {
@@ -71,14 +71,12 @@ public final class BatchSummary {
     }
 
     List<String> ofPassedTest() {
-        List<String> lines = new ArrayList<>(results.coverage.lines());
+        List<String> lines = new ArrayList<>(results.test.coverage.lines());
         lines.addAll(results.effects.lines());
         if (results.sweep == null) {
-            lines.addAll(results.coverage.scheduleLines());
+            lines.addAll(results.test.coverage.scheduleLines());
         }
-        lines.addAll(results.remarks);
-        lines.addAll(results.notChecked.shortLines());
-        lines.addAll(findings());
+        lines.addAll(results.test.summary());
         lines.addAll(coverage(/* namesHandlers= */ true));
         return underHeadline(lines);
     }

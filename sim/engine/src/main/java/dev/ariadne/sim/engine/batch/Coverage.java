@@ -21,13 +21,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Adds up what the runs of a batch exercised: their faults, operations and file systems. */
-public final class Coverage {
+final class Coverage {
     private final Map<String, Long> faults = new TreeMap<>();
 
     private final Set<String> fileSystems = new TreeSet<>();
@@ -76,7 +77,7 @@ public final class Coverage {
         return lines;
     }
 
-    public void add(Sim sim, boolean generatesFaults) {
+    void add(Sim sim, boolean generatesFaults) {
         Map<String, Long> generated = generatesFaults ? Simulator.of(sim).faultCounts() : Map.of();
         generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         hasRequestedKinds |= !generated.isEmpty();
@@ -107,6 +108,10 @@ public final class Coverage {
         return requiresFaults && faults.values().stream().allMatch(count -> count == 0);
     }
 
+    boolean hasFaults() {
+        return requiresFaults;
+    }
+
     boolean hasRequestedKinds() {
         return hasRequestedKinds;
     }
@@ -134,16 +139,17 @@ public final class Coverage {
     /**
      * Returns the workloads that hardly ever succeed, and the faults that the test has named in vain.
      *
-     * @param isWhole whether the batch has had all runs of its test, and so its whole chance of each fault
+     * @param seeds see {@link TestResults#complete}
      */
-    public List<SeedFailure> failures(long seed, boolean isWhole, long runs) {
+    List<SeedFailure> failures(long seed, OptionalLong seeds) {
+        long runs = seeds.orElse(0);
         List<SeedFailure> all = new ArrayList<>();
         for (SuccessRate rate : successRates.values()) {
             rate.check((violation, alarm) -> new SeedFailure(seed, "", violation, alarm))
                     .ifPresent(all::add);
         }
         for (String kind : missingFaults()) {
-            if (isWhole && namedKinds.contains(kind) && mustHappen(kind, runs) && !lacksFaults()) {
+            if (seeds.isPresent() && namedKinds.contains(kind) && mustHappen(kind, runs) && !lacksFaults()) {
                 String detail = "The test requests the fault " + kind + ", but it never happened in "
                         + Quantities.count(runs, "seed")
                         + ". Make the program use what that fault hits, run more seeds, or remove the fault.";

@@ -57,7 +57,7 @@ public final class NotChecked {
         }
     }
 
-    void addOmission(String text) {
+    public void addOmission(String text) {
         add(new Gap(Kind.OMITTED_RUNS, text));
     }
 

@@ -25,8 +25,8 @@ import dev.ariadne.sim.engine.search.SweepProgress;
 import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.text.Quantities;
-import dev.ariadne.sim.text.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,11 +136,11 @@ public final class SeedBatch {
     /** Prints each new failure and writes its logs at once, because the search continues and the report takes many more runs. */
     private void announce(RunResult run, Finding finding) {
         if (finding.runs() == 1) {
-            System.out.println(FailureReport.notice(run, runner.folder.test()));
+            Console.println(FailureReport.notice(run, runner.folder.test()));
             Optional<String> logs = run instanceof Ended ended
                     ? TracedRun.saveLogs(ended, runner.folder, Diagnoser.stemOf(run))
                     : Optional.empty();
-            System.out.println(logs.map(files -> "  Its logs: " + files).orElse("") + "  To replay it now: "
+            Console.println(logs.map(files -> "  Its logs: " + files).orElse("") + "  To replay it now: "
                     + runner.command(run, null));
         }
     }
@@ -150,7 +150,7 @@ public final class SeedBatch {
         isStarted = true;
         BatchResults results = runner.isolating(() -> search(onFailure));
         outcome = results;
-        results.remarks.addAll(results.findings.saveAccepted());
+        results.test.saveAccepted();
         if (hashFile != null) {
             OutputFolder.write(
                     hashFile, results.hashes.stream().map(line -> line + "\n").collect(Collectors.joining()));
@@ -177,7 +177,7 @@ public final class SeedBatch {
                             results.progressLines(),
                             results.notChecked.entries(),
                             results.effects,
-                            ProjectSources.of(results.coverage.programs)));
+                            ProjectSources.of(results.test.coverage.programs)));
         } else if (!results.effects.isEmpty()) {
             runner.folder.write(COVERAGE_PAGE, CoveragePage.html(runner.folder.test(), verdict, results.effects));
         }
@@ -217,13 +217,20 @@ public final class SeedBatch {
         if (seeds.isEmpty()) {
             throw new NoSeedsException("shard " + shard + ", there are more shards than seeds");
         }
-        results.abortIfSkipped();
+        TestVerdict verdict = results.verdict(selection.mustReachAll());
+        if (verdict instanceof TestVerdict.Skipped skipped) {
+            throw skipped.assumption();
+        }
         List<String> appendix =
                 new ArrayList<>(printsStatistics ? results.statistics().tables() : List.of());
         try {
             if (failures().isEmpty()) {
                 checkDeterminism().forEach(line -> appendix.add("  " + line));
-                checkGaps();
+            }
+            if (verdict instanceof TestVerdict.Rejected rejected) {
+                List<String> summary = summary().whole();
+                summary.set(0, rejected.reason());
+                throw new SimFailure(summary, null);
             }
         } catch (SimFailure failure) {
             descriptions.add("FAILED " + failure.getMessage());
@@ -239,7 +246,7 @@ public final class SeedBatch {
         if (failures().isEmpty() || printsStatistics) {
             List<String> lines =
                     printsStatistics ? summary().whole() : summary().ofPassedTest();
-            System.out.println(Secrets.mask(String.join(System.lineSeparator(), Iterables.concat(lines, appendix))));
+            Console.println(String.join(System.lineSeparator(), Iterables.concat(lines, appendix)));
         }
         if (!failures().isEmpty()) {
             throw forConsole(failures().get(0));
@@ -252,7 +259,7 @@ public final class SeedBatch {
 
     /** Returns a remark if only the warm-up run differs from its repetitions. */
     private List<String> checkDeterminism() {
-        RunResult first = outcome().first;
+        RunResult first = outcome().test.first;
         RunResult again = outcome().repetition;
         RunResult warmUp = outcome().warmUp;
         if (first == null || again == null) {
@@ -264,15 +271,6 @@ public final class SeedBatch {
             Nondeterminism.check(runner, again, runner.run(again.seed(), again.given()));
         }
         return FirstRun.check(runner, first, again);
-    }
-
-    private void checkGaps() {
-        String gap = outcome().gap(selection.mustReachAll());
-        if (gap != null) {
-            List<String> summary = summary().whole();
-            summary.set(0, gap);
-            throw new SimFailure(summary, null);
-        }
     }
 
     /** Returns the whole report of the most serious finding, and an excerpt for any other. The last one ends with the list of all findings. */
@@ -292,7 +290,7 @@ public final class SeedBatch {
 
     private Diagnosis examine(Finding finding) {
         int others = failures().size() - 1;
-        long left = isCrashTest ? 0 : seeds.size() - outcome().seedsRun;
+        long left = isCrashTest ? 0 : seeds.size() - outcome().test.seedsRun;
         String remarks = (others == 0 ? "" : "; " + Quantities.count(others, "other failure") + " reported separately")
                 + (left > 0 ? "; " + left + " not run" : "");
         int undiagnosed = failures().size() - failures().indexOf(finding);
@@ -306,7 +304,7 @@ public final class SeedBatch {
                     .rateOf(finding)
                     .map(FailureRate::seedsToConfirmFix)
                     .orElse(0L);
-            diagnosis = new KeptPlans(runner).addTo(diagnosis, confirming, outcome().seedsRun);
+            diagnosis = new KeptPlans(runner).addTo(diagnosis, confirming, outcome().test.seedsRun);
         }
         return diagnosis;
     }

@@ -6,9 +6,11 @@ import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.EffectsFiles;
 import dev.ariadne.sim.engine.batch.FindingLines;
-import dev.ariadne.sim.engine.batch.NotChecked;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.batch.TestPart;
+import dev.ariadne.sim.engine.batch.TestResults;
+import dev.ariadne.sim.engine.batch.TestVerdict;
+import dev.ariadne.sim.engine.batch.TestVerdict.Demand;
 import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.diagnosis.KeptPlans;
 import dev.ariadne.sim.engine.diagnosis.SecondRun;
@@ -44,8 +46,8 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.text.Quantities;
-import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -157,7 +159,7 @@ public final class TestParts {
     private void replayRequested(
             long seed, @Nullable Plan plan, String stem, ReplayLine command, Optional<String> file) {
         replay(seed, plan, stem, command, file);
-        file.ifPresent(path -> System.out.println(
+        file.ifPresent(path -> Console.println(
                 "  One passing run does not show that a bug is fixed. To check that, run: " + kept.command(path)));
     }
 
@@ -183,10 +185,10 @@ public final class TestParts {
         if (SavedPlans.isOfOtherVersion(plan)) {
             int variants = new VariantSearch(runner, options, acceptance)
                     .run(name, SavedPlans.withAbsoluteTimes(plan, sim), sim);
-            System.out.println(folder.test() + ": " + name
+            Console.println(folder.test() + ": " + name
                     + " comes from another version, so its threads may run in another order. Ariadne also tried "
                     + Quantities.count(variants, "variant") + ".");
-            System.out.println("  To renew the plan, run: " + kept.command(file));
+            Console.println("  To renew the plan, run: " + kept.command(file));
         }
     }
 
@@ -209,9 +211,11 @@ public final class TestParts {
         if (result instanceof Ended) {
             SecondRun.addTo(traced, runner, options);
         }
-        Findings findings = new Findings(acceptance);
-        if (findings.decide(RunSpec.ofSeed(seed), result).isPresent() || !(result instanceof Ended ended)) {
-            System.out.println(FailureReport.notice(result, folder.test()));
+        TestResults results = new TestResults(runner, acceptance, "run");
+        Findings findings = results.findings;
+        results.add(RunSpec.ofSeed(seed), result);
+        if (!(results.verdict(Demand.REPLAY) instanceof TestVerdict.Passed) || !(result instanceof Ended ended)) {
+            Console.println(FailureReport.notice(result, folder.test()));
             Diagnosis diagnosis = diagnoser.ofReplay(traced, stem, command);
             throw FailureReport.publish(
                             file.isPresent() && diagnosis.failed().isSameRun(result)
@@ -228,7 +232,7 @@ public final class TestParts {
             folder.write(stem + ".plan", PlanText.write(plan));
             throw new SimFailure(describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan"))), null);
         }
-        findings.saveAccepted().forEach(line -> System.out.println(folder.test() + ": " + line));
+        results.saveAccepted().forEach(line -> Console.println(folder.test() + ": " + line));
         if (plan != null && !acceptance.isComplete(result) && endsAtOtherFinding(plan, result)) {
             throw new SimFailure(
                     List.of(
@@ -237,20 +241,19 @@ public final class TestParts {
                             ACCEPTED_REMEDY),
                     null);
         } else if (result instanceof Failed) {
-            System.out.println(folder.test() + ": the run ends at an accepted finding: " + result.headline());
+            Console.println(folder.test() + ": the run ends at an accepted finding: " + result.headline());
             return sim;
         }
         long stalls = ended.stalls();
-        System.out.println(folder.test() + ": seed " + seed + " passed ("
+        Console.println(folder.test() + ": seed " + seed + " passed ("
                 + Quantities.count(Simulator.of(sim).plan().faults().size(), "fault") + ", "
                 + (stalls == 0 ? "" : Quantities.count(stalls, "stall") + ", ")
                 + Quantities.count(sim.world().steps(), "event") + ")");
-        NotChecked notChecked = new NotChecked(runner);
-        notChecked.add(sim);
-        traced.files().forEach((label, path) -> System.out.println("  " + FailureReport.field(label, path)));
+        traced.files().forEach((label, path) -> Console.println("  " + FailureReport.field(label, path)));
         Iterables.concat(
-                        notChecked.shortLines(), FindingLines.ofOneRun(findings).lines())
-                .forEach(line -> System.out.println("  " + line));
+                        results.notChecked.shortLines(),
+                        FindingLines.ofOneRun(findings).lines())
+                .forEach(line -> Console.println("  " + line));
         return sim;
     }
 
@@ -284,7 +287,7 @@ public final class TestParts {
         }
         Nondeterminism.check(runner, first, runner.run(seed, null));
         checkFirstRun(runs.first(), first);
-        System.out.println(folder.test() + ": two runs of seed " + seed + " have the same "
+        Console.println(folder.test() + ": two runs of seed " + seed + " have the same "
                 + Quantities.count(first.trace().records(), "trace record"));
     }
 
@@ -310,7 +313,7 @@ public final class TestParts {
     private void checkFirstRun(@Nullable RunResult first, RunResult later) {
         List<String> remark = FirstRun.check(runner, first, later);
         if (!remark.isEmpty()) {
-            System.out.println(folder.test() + ": " + Secrets.mask(String.join(System.lineSeparator(), remark)));
+            Console.println(folder.test() + ": " + String.join(System.lineSeparator(), remark));
         }
     }
 
