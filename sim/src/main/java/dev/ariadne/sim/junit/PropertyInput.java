@@ -16,6 +16,7 @@ import dev.ariadne.sim.harness.Sim;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -32,6 +33,7 @@ final class PropertyInput {
     private final Method method;
     private final Gson gson = new GsonBuilder()
             .registerTypeAdapterFactory(new SealedTypes())
+            .registerTypeAdapterFactory(new JdkValues())
             .enableComplexMapKeySerialization()
             .serializeSpecialFloatingPointValues()
             .serializeNulls()
@@ -71,7 +73,7 @@ final class PropertyInput {
                     || (copy != null && withClasses.toJson(copy, type).equals(withClasses.toJson(value, type)))) {
                 return json;
             }
-        } catch (JsonParseException | IllegalArgumentException | UnsupportedOperationException e) {
+        } catch (JsonParseException | DateTimeException | IllegalArgumentException | UnsupportedOperationException e) {
             problem = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         }
         throw new BadSettingException(method.getName() + ": a plan cannot store the " + type.getTypeName() + " " + value
