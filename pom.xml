@@ -85,7 +85,6 @@
     <gson.version>2.14.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <httpclient.version>5.6.5</httpclient.version>
     <jackson.version>2.23.0</jackson.version>
     <jetbrains-annotations.version>26.0.2</jetbrains-annotations.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version> <!-- The documented seeds and bugs depend on this version. -->

@@ -40,12 +40,10 @@
       <excludes>
         <!-- AssertJ needs these 9 MB only for soft assertions and assumptions. -->
         <exclude>net.bytebuddy:byte-buddy</exclude>
-        <!-- The jar of ariadne-sim contains these modules, and the classes that it needs of HttpClient. -->
+        <!-- The jar of ariadne-sim contains these modules. -->
         <exclude>dev.ariadne:ariadne-sim-computer</exclude>
         <exclude>dev.ariadne:ariadne-sim-testkit</exclude>
         <exclude>dev.ariadne:ariadne-sim-engine</exclude>
-        <exclude>org.apache.httpcomponents.client5:httpclient5</exclude>
-        <exclude>org.apache.httpcomponents.core5:httpcore5</exclude>
       </excludes>
       <fileMode>0644</fileMode>
     </dependencySet>

@@ -37,12 +37,46 @@ class CookieJarTest {
             a=1; Max-Age=x; Expires=1 Jan 2000 00:00:00 GMT   | http://www.shop.test/ui   | ''
             a=1; Max-Age=60; Expires=1 Jan 2000 00:00:00 GMT  | http://www.shop.test/ui   | a=1
             a=1; Max-Age=99999999999999999999                 | http://www.shop.test/ui   | a=1
+            a=1; Path=/ui/                                    | http://www.shop.test/ui   | ''
+            a=1; Path=/ui/                                    | http://www.shop.test/ui/a | a=1
+            a=1; Path=/x; Path=y                              | http://www.shop.test/ui   | a=1
+            a=1; Path="/x"                                    | http://www.shop.test/ui   | a=1
+            a=1; Domain=shop.test; Domain=.                   | http://api.shop.test/ui   | ''
+            a=1; Domain=other.test; Domain=shop.test; Domain= | http://api.shop.test/ui   | a=1
+            a=1; Domain=hop.test                              | http://www.shop.test/ui   | ''
+            a=1; Max-Age=0; Max-Age=60; Max-Age=+0            | http://www.shop.test/ui   | a=1
+            a=1; Expires=Thu, 31 Feb 2000 00:00:00 GMT        | http://www.shop.test/ui   | a=1
+            a=1; Expires=1 Jan 1600 00:00:00 GMT              | http://www.shop.test/ui   | a=1
+            a=1; Expires=1 Jan 2000 24:00:00 GMT              | http://www.shop.test/ui   | a=1
+            a=1; Expires=1 Jan 69 00:00:00 GMT                | http://www.shop.test/ui   | a=1
+            a=1; Expires=Thursday, 01-JANUARY-70 0:0:1 GMT    | http://www.shop.test/ui   | ''
+            a=1; Expires=Sun Nov  6 08:49:37 1994; Expires=x  | http://www.shop.test/ui   | ''
             no pair                                           | http://www.shop.test/ui   | ''
             """)
     void cookie_is_sent_as_a_browser_would_send_it(String header, URI url, String expected) {
         put(header);
 
         assertThat(String.join("; ", jar.get(url, CookieMode.SCOPED, NOW))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            http://my_shop:8080/    | a=1                 | http://MY_SHOP/       | a=1
+            http://a.my_shop/       | a=1; Domain=my_shop | http://bob@b.my_shop/ | a=1
+            http://10.0.0.1/        | a=1; Domain=0.0.1   | http://10.0.0.1/      | ''
+            http://[::1]:80/        | a=1                 | http://[::1]/         | a=1
+            http://shop/a/b/?c=/d/e | a=1                 | http://shop/a/b       | a=1
+            http://shop/a//         | a=1                 | http://shop/a         | ''
+            """)
+    void scope_depends_on_the_origin(URI origin, String header, URI url, String expected) {
+        jar.put(origin, header, NOW);
+        assertThat(String.join("; ", jar.get(url, CookieMode.SCOPED, NOW))).isEqualTo(expected);
+    }
+
+    @Test
+    void deleted_cookie_loses_its_position() {
+        put("a=1", "b=2", "a=; Max-Age=0", "a=3");
+        assertThat(jar.get(PAGE, CookieMode.SCOPED, NOW)).containsExactly("b=2", "a=3");
     }
 
     @Test
