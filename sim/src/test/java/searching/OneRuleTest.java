@@ -2,11 +2,8 @@ package searching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.Resources;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A finding fails its test until it is accepted, and a gap is only listed. */
 @Tag("live")
@@ -70,33 +66,6 @@ class OneRuleTest {
     void test_without_a_finding_passes_and_lists_its_gaps(String test, String text) throws IOException {
         assertThat(failures(test, /* accepts= */ false)).isEmpty();
         assertThat(SAMPLES.summary(test)).contains(text).doesNotContain("Findings:");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "thread_dies_after_a_fault",
-                "thread_has_a_bug",
-                "thread_of_a_strict_client_dies",
-                "task_has_a_bug",
-                "server_exits",
-                "attempt_has_a_bug",
-                "code_is_unfinished",
-                "only_a_dense_run_fails",
-                "nearly_all_operations_fail"
-            })
-    void entry_of_an_earlier_version_still_accepts_its_finding(String test) throws IOException {
-        Path file = top.resolve(AcceptedFile.NAME);
-        String entries =
-                Resources.toString(Resources.getResource(getClass(), "released/warnings.txt"), StandardCharsets.UTF_8);
-        Files.writeString(
-                file,
-                entries.replace(" in=", " in=" + top.relativize(Path.of("").toAbsolutePath()) + ":"));
-
-        assertThat(failures(test, /* accepts= */ false)).isEmpty();
-        assertThat(SAMPLES.summary(test)).contains("Findings: accepted");
-        assertThat(failures(test, /* accepts= */ true)).isEmpty();
-        assertThat(failures(test, /* accepts= */ false)).isEmpty();
     }
 
     @Test

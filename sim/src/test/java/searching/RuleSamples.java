@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** The tests that {@link OneRuleTest} runs. An edit can change the IDs in {@code released/warnings.txt}, which version 0.7.0 wrote for them. */
+/** The tests that {@link OneRuleTest} runs. */
 @EnabledIf(Launches.IS_LAUNCHED)
 @SuppressWarnings("ReturnValueIgnored") // the calls on null only have to throw
 class RuleSamples {

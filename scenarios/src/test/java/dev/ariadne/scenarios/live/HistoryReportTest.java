@@ -15,6 +15,7 @@ import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.report.Isolation;
+import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.finding.Occurrence;
 import dev.ariadne.sim.engine.report.FailureReport;
@@ -285,9 +286,7 @@ class HistoryReportTest {
                 .toList();
 
         assertThat(lost.stream().map(Occurrence::id).distinct()).hasSize(1);
-        assertThat(lost.stream()
-                        .map(each -> FindingId.ofWording(each.failure()))
-                        .distinct())
+        assertThat(lost.stream().map(each -> Wording.of(each.failure().where())).distinct())
                 .hasSizeGreaterThan(1);
     }
 

@@ -383,9 +383,6 @@ final class MachineProcess extends JdkState implements Booted {
             return false;
         }
         if (listener.threadDied(thread, thrown, thread == main, body.failsRun(thrown, thread == main))) {
-            if (thread.hasLastWaitExpired()) {
-                machine.machines().thrownAfterTimeout.add(thrown);
-            }
             failures.uncaught(thread, thrown);
             return false;
         }
@@ -425,22 +422,12 @@ final class MachineProcess extends JdkState implements Booted {
 
     @Override
     public void deadlock(WaitCycle cycle) {
-        if (isReported(cycle)) {
-            failures.deadlock(cycle);
-        }
+        failures.deadlock(cycle);
     }
 
     /** Returns a cycle of waits that an interrupt could still end, in which every thread has waited for at least the given time. */
     Optional<WaitCycle> cycle(Duration age) {
-        return isOver ? Optional.empty() : WaitCycle.in(threads, age).filter(this::isReported);
-    }
-
-    private boolean isReported(WaitCycle cycle) {
-        return machine.machines().reportsAllCycles || cycle.hasOnlyOwnedLocks();
-    }
-
-    Optional<DeadlockError> cycleOfLocks() {
-        return cycle(Duration.ZERO).filter(WaitCycle::hasOnlyOwnedLocks).map(failures::describe);
+        return isOver ? Optional.empty() : WaitCycle.in(threads, age);
     }
 
     /** Keeps the process from halting if it has a cycle of waits, and returns whether it has one. */

@@ -13,12 +13,9 @@ import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.socket.HostNames;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
-import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,10 +45,6 @@ public final class Machines {
     final ScriptedFaults scriptedFaults;
 
     final RecordedOperations recorded = new RecordedOperations();
-
-    boolean reportsAllCycles = true;
-
-    final List<Throwable> thrownAfterTimeout = new ArrayList<>();
 
     private @Nullable MachineListener listener;
     private boolean interleavesFields;
@@ -146,23 +139,6 @@ public final class Machines {
     /** Keeps the processes from halting in which threads wait for each other in a cycle, and returns whether there are any. */
     public boolean keepProcessesWithCycles() {
         return !lastProcesses().filter(MachineProcess::keepIfInCycle).toList().isEmpty();
-    }
-
-    /** Ignores every cycle of waits that has more than monitors and exclusively owned locks. */
-    public void reportOnlyCyclesOfLocks() {
-        reportsAllCycles = false;
-    }
-
-    /** Returns whether an exception has ended a thread whose last wait for another thread had expired. */
-    public boolean followsTimeout(Throwable thrown) {
-        return thrownAfterTimeout.contains(thrown);
-    }
-
-    /** Returns a current cycle of locks, even if an interrupt could still end it. This method does not affect the run. */
-    public Optional<DeadlockError> cycleOfLocks() {
-        return SimThread.simulate(() -> lastProcesses()
-                .flatMap(process -> process.cycleOfLocks().stream())
-                .findFirst());
     }
 
     /** Throws a {@link DeadlockError} if threads have waited for each other in a cycle for at least the given time. */

@@ -129,11 +129,6 @@ record Dependency(
         return kind != Kind.QUEUED_WRITER && kind != Kind.COMPLETION;
     }
 
-    boolean isOnOwner() {
-        return waiter.waitsFor != null
-                || (waiter.waits.blocker instanceof AbstractOwnableSynchronizer lock && OwnedLocks.owner(lock) != null);
-    }
-
     /** Returns false if another thread can certainly end the wait. Unlike {@link #isPermanent}, this method reads no stack. */
     boolean mayBePermanent() {
         return kind != Kind.OTHER_LOCK && kind != Kind.COMPLETION;

@@ -761,11 +761,6 @@ public final class SimThread extends ProcessGuest {
         return isWaiting() && waits.dependsOnThreads;
     }
 
-    /** Returns whether the thread's last wait for another thread has ended at its timeout. A sleep is not such a wait. */
-    public boolean hasLastWaitExpired() {
-        return waits.hasLastWaitExpired;
-    }
-
     @Override
     public void captured(Throwable thrown) {
         threads.activities().setInFuture(thrown, true);

@@ -69,11 +69,6 @@ public final class WaitCycle {
         return Optional.empty();
     }
 
-    /** Returns whether each thread is acquiring a monitor or a lock that the next one owns exclusively. Version 0.7.0 reported only such cycles. */
-    public boolean hasOnlyOwnedLocks() {
-        return waits.stream().allMatch(Dependency::isOnOwner);
-    }
-
     public List<SimThread> threads() {
         return waits.stream().map(Dependency::waiter).toList();
     }

@@ -25,9 +25,6 @@ final class Waits {
     @Nullable
     Object blocker;
 
-    /** Whether the last wait for another thread has ended at its timeout. */
-    boolean hasLastWaitExpired;
-
     boolean isInterrupted;
 
     /** The state that the program sees while the thread waits. As on a JVM, waiting for I/O counts as running. */
@@ -126,7 +123,6 @@ final class Waits {
         dependsOnThreads = nanos == Long.MAX_VALUE;
         try {
             waitFor(nanos, isInterruptible);
-            hasLastWaitExpired = timedOut;
         } finally {
             dependsOnThreads = false;
         }

@@ -229,11 +229,7 @@ final class Pair {
             if (anomaly.subject().kind() == Subject.Kind.FAULT) {
                 evidenceOfFailedWrites.add(anomaly.mismatch().difference().evidence());
             }
-            findings.accept(new Anomaly(
-                    anomaly.subject(),
-                    anomaly.mismatch().withPartitions(bench.start().partitions()),
-                    anomaly.participants(),
-                    anomaly.remarks()));
+            findings.accept(anomaly);
         }
     }
 

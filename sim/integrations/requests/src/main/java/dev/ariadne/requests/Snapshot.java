@@ -94,13 +94,6 @@ final class Snapshot {
         return byDatabase.keySet().stream().anyMatch(database -> database.dialect == Dialect.H2);
     }
 
-    /** Returns the names of each table's hash partitions. */
-    Map<String, List<String>> partitions() {
-        Map<String, List<String>> all = new LinkedHashMap<>();
-        rows().forEach(rows -> all.put(rows.table().name(), rows.table().partitions()));
-        return all;
-    }
-
     private List<Rows> rows() {
         return byDatabase.values().stream().flatMap(List::stream).toList();
     }

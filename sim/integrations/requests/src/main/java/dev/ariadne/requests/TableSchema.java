@@ -25,16 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param ownRows the text after {@code FROM} that excludes the rows of inheriting tables
  * @param columns excludes the columns that the database computes
  * @param key the columns of the primary key, or none
- * @param partitions the names of the partitions whose rows are read with this table
  */
 record TableSchema(
-        String name,
-        String sql,
-        String ownRows,
-        List<Column> columns,
-        List<Column> key,
-        List<ForeignKey> foreignKeys,
-        List<String> partitions) {
+        String name, String sql, String ownRows, List<Column> columns, List<Column> key, List<ForeignKey> foreignKeys) {
     private static final Pattern SYSTEM_SCHEMA = Pattern.compile("(?i)information_schema|pg_.*");
     private static final String PARTITIONED = "PARTITIONED TABLE";
 
@@ -86,7 +79,7 @@ record TableSchema(
         private final Dialect dialect;
         private final String ownCatalog;
         private final String prefix;
-        private final Map<String, List<String>> hashedTables = new LinkedHashMap<>();
+        private final Set<String> hashedTables = new HashSet<>();
         private final Set<String> hashPartitions = new HashSet<>();
 
         Reader(Connection connection, Dialect dialect, String prefix) throws SQLException {
@@ -98,12 +91,10 @@ record TableSchema(
                 try (Statement statement = connection.createStatement();
                         ResultSet found = statement.executeQuery(HASHED)) {
                     while (found.next()) {
-                        List<String> partitions =
-                                hashedTables.computeIfAbsent(found.getString(4), any -> new ArrayList<>());
+                        hashedTables.add(found.getString(4));
                         if (found.getBoolean(3)) {
                             Location at = new Location(ownCatalog, found.getString(1), found.getString(2));
                             hashPartitions.add(at.qualified());
-                            partitions.add(reportedName(at));
                         }
                     }
                 }
@@ -119,7 +110,7 @@ record TableSchema(
                     boolean isPartitioned = found.getString("TABLE_TYPE").equals(PARTITIONED);
                     if ((at.schema == null || !SYSTEM_SCHEMA.matcher(at.schema).matches())
                             && !hashPartitions.contains(at.qualified())
-                            && (!isPartitioned || hashedTables.containsKey(at.qualified()))) {
+                            && (!isPartitioned || hashedTables.contains(at.qualified()))) {
                         tables.add(read(at));
                     }
                 }
@@ -157,13 +148,12 @@ record TableSchema(
             return new TableSchema(
                     reportedName(at),
                     sql,
-                    dialect == Dialect.POSTGRES && !hashedTables.containsKey(at.qualified()) ? "ONLY " + sql : sql,
+                    dialect == Dialect.POSTGRES && !hashedTables.contains(at.qualified()) ? "ONLY " + sql : sql,
                     List.copyOf(columns.values()),
                     key.contains(null)
                             ? List.of()
                             : key.stream().map(Objects::requireNonNull).toList(),
-                    foreignKeysOf(at),
-                    hashedTables.getOrDefault(at.qualified(), List.of()));
+                    foreignKeysOf(at));
         }
 
         /** MySQL's driver also calls a column generated if it only has a default such as the current time. */

@@ -132,7 +132,6 @@ class SnapshotTest {
                             "low[]",
                             "parent[{n=1}]",
                             "child[{n=2}]");
-            assertThat(snapshot.partitions()).containsEntry("hashed", List.of("even", "odd"));
 
             jdbc.execute("""
                     select lo_put(20001, 0, 'changed in place'), lo_unlink(20002);

@@ -28,7 +28,6 @@ import dev.ariadne.sim.suite.summary.SuiteFinding;
 import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A run of tests that has explored some of their calls. The results of the tests themselves do not count, because replays disturb their mocks. */
 record ExploringRun(SimulatedTests simulation, RequestRun requests, RunResult result) {
@@ -40,10 +39,6 @@ record ExploringRun(SimulatedTests simulation, RequestRun requests, RunResult re
 
         Anomaly anomaly() {
             return confirmed.anomaly();
-        }
-
-        List<FindingId> ids() {
-            return idsOf(anomaly());
         }
 
         SelectedTest test() {
@@ -82,12 +77,6 @@ record ExploringRun(SimulatedTests simulation, RequestRun requests, RunResult re
         return new ExploringRun(simulation, requests, simulation.runner.run(spec));
     }
 
-    /** Returns the ID of an anomaly, followed by those that saved plans and accepted files may have for it. */
-    static List<FindingId> idsOf(Anomaly anomaly) {
-        return Stream.concat(Stream.of(anomaly.id()), anomaly.formerIds().stream())
-                .toList();
-    }
-
     private static SelectedTest testOf(Confirmed confirmed, Setup setup) {
         return setup.tests.stream()
                 .filter(test -> test.key().equals(confirmed.call().test()))
@@ -117,7 +106,9 @@ record ExploringRun(SimulatedTests simulation, RequestRun requests, RunResult re
     }
 
     Optional<Sighting> sightingOf(FindingId id) {
-        return sightings().stream().filter(each -> each.ids().contains(id)).findFirst();
+        return sightings().stream()
+                .filter(each -> each.anomaly().id().equals(id))
+                .findFirst();
     }
 
     /** Says why the run has not concluded one of its calls, although it had the time. */

@@ -75,19 +75,12 @@ final class RequestFindings {
     }
 
     private boolean isAccepted(Confirmed confirmed) {
-        return settings.acceptance.accepts(ownerOf(confirmed), idOf(confirmed));
+        return settings.acceptance.accepts(
+                ownerOf(confirmed), confirmed.anomaly().id());
     }
 
     private static String ownerOf(Confirmed confirmed) {
         return FindingKind.WRONG_DATA.ownerOf(confirmed.call().test());
-    }
-
-    /** A finding keeps a former ID while the accepted file lists it. */
-    private FindingId idOf(Confirmed confirmed) {
-        return ExploringRun.idsOf(confirmed.anomaly()).stream()
-                .filter(id -> settings.acceptance.isListed(ownerOf(confirmed), id))
-                .findFirst()
-                .orElse(confirmed.anomaly().id());
     }
 
     void add(ExploringRun run) {
@@ -153,7 +146,7 @@ final class RequestFindings {
                     .map(each -> "Probably the same bug (" + each.anomaly().id() + "): "
                             + each.anomaly().description())
                     .toList();
-            SuiteFinding finding = shown.describe(shown.savePlan(), remarks).withId(idOf(shown.confirmed()));
+            SuiteFinding finding = shown.describe(shown.savePlan(), remarks);
             // A build tool prints this failure twice, and the summary has the whole report. Without a conflict, only
             // the table shows the cause.
             SimFailure failure = new SimFailure(

@@ -61,10 +61,10 @@ final class RequestReplay {
             List<String> lines = new ArrayList<>();
             if (verifies) {
                 lines.add("The fix is not verified, because "
-                        + (found.get().ids().contains(id) ? "the same" : "another") + " finding occurs.");
+                        + (found.get().anomaly().id().equals(id) ? "the same" : "another") + " finding occurs.");
             }
             Sighting sighting = found.get();
-            String file = sighting.ids().contains(id) ? planFile : sighting.savePlan();
+            String file = sighting.anomaly().id().equals(id) ? planFile : sighting.savePlan();
             lines.addAll(sighting.describe(file, List.of()).lines());
             return failure(lines);
         }
@@ -111,8 +111,8 @@ final class RequestReplay {
 
     /** A partial fix can change the evidence, so any finding counts. */
     private boolean preventsVerification(Sighting sighting) {
-        return sighting.ids().stream()
-                .noneMatch(each -> settings.acceptance.isListed(FindingKind.WRONG_DATA.ownerOf(call.test()), each));
+        return !settings.acceptance.isListed(
+                FindingKind.WRONG_DATA.ownerOf(call.test()), sighting.anomaly().id());
     }
 
     /** A saved selection ends with the exploration that has shown the finding. */

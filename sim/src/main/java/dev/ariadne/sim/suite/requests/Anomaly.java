@@ -21,9 +21,6 @@ import java.util.stream.Stream;
  * @param remarks further sentences for the report
  */
 public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> participants, List<String> remarks) {
-    /** Version 0.7.0 reported some of today's findings as questions, which {@code -Dsim.accept} listed too. */
-    private static final List<String> FORMER_TITLES = List.of("Wrong data", "Doubtful data");
-
     /**
      * One request of the experiment.
      *
@@ -86,21 +83,9 @@ public record Anomaly(Subject subject, Mismatch mismatch, List<Participant> part
 
     /** The ID does not depend on the test, so that one bug is one finding. */
     public FindingId id() {
-        return idOf(
-                GenericCheck.WRONG_DATA.title, subject, mismatch.difference().evidence());
-    }
-
-    /** Returns the other IDs that version 0.7.0 may have given this anomaly. Users keep them in their accepted findings. */
-    public List<FindingId> formerIds() {
-        return Stream.concat(Stream.of(mismatch.difference().evidence()), mismatch.formerEvidence().stream())
-                .flatMap(evidence ->
-                        FORMER_TITLES.stream().map(title -> idOf(title, subject.withoutVersions(), evidence)))
-                .filter(former -> !former.equals(id()))
-                .toList();
-    }
-
-    private static FindingId idOf(String title, Subject subject, Evidence evidence) {
-        return FindingId.of(title + " " + subject.text(), evidence.text());
+        return FindingId.of(
+                GenericCheck.WRONG_DATA.title + " " + subject.text(),
+                mismatch.difference().evidence().text());
     }
 
     public Severity severity() {

@@ -30,17 +30,6 @@ public record Subject(Kind kind, List<String> endpoints) {
         return kind == Kind.RACE;
     }
 
-    /** Version 0.7.0 did not name the API version of an endpoint. */
-    Subject withoutVersions() {
-        return new Subject(
-                kind,
-                endpoints.stream()
-                        .map(endpoint -> endpoint.replaceFirst(" version \\[[^\\]]*]$", ""))
-                        .distinct()
-                        .sorted()
-                        .toList());
-    }
-
     /** Returns the other endpoint, if exactly one of two endpoints is a deletion. */
     Optional<String> racingWithDeletion() {
         List<String> others =

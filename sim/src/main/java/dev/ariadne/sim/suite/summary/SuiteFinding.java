@@ -57,10 +57,6 @@ public record SuiteFinding(
         this(kind, id, test, subject, details, html, reproduction, 0);
     }
 
-    public SuiteFinding withId(FindingId other) {
-        return new SuiteFinding(kind, other, test, subject, details, html, reproduction, rank);
-    }
-
     public String headline() {
         return kind.title + ": " + subject;
     }

@@ -49,7 +49,7 @@ class AnomalyReportTest {
         Difference difference = new Difference(0, "fridge", Evidence.of(Evidence.Kind.TABLE, "fridge"), data);
         Anomaly anomaly = new Anomaly(
                 Subject.race("DELETE /note", "DELETE /note"),
-                new Mismatch(difference, List.of(), null, List.of()),
+                new Mismatch(difference, List.of(), null),
                 List.of(
                         new Participant("DELETE /note", "returns 200", a),
                         new Participant("DELETE /note", "returns 200", b)),

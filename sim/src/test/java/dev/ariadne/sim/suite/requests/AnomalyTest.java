@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.compare.Difference;
 import dev.ariadne.sim.effects.compare.SerialOutcomes.Mismatch;
-import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.SqlTables;
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ class AnomalyTest {
         WrongData.Parts parts = new WrongData.Parts(List.of(), List.of(), List.of());
         WrongData data = new WrongData("", List.of(table), List.of(), List.of(), List.of(), 0, parts);
         Difference difference = new Difference(0, table, Evidence.of(Evidence.Kind.TABLE, table), data);
-        return new Anomaly(subject, new Mismatch(difference, List.of(), null, List.of()), List.of(), List.of());
+        return new Anomaly(subject, new Mismatch(difference, List.of(), null), List.of(), List.of());
     }
 
     @Test
@@ -41,14 +40,6 @@ class AnomalyTest {
                 .isTrue();
         assertThat(partial.hasCauseOf(anomaly(Subject.fault("PUT /items"), "stock")))
                 .isFalse();
-    }
-
-    @Test
-    void accepted_question_of_an_earlier_version_still_names_its_finding() {
-        assertThat(anomaly(Subject.race("POST /users", "POST /users"), "user").formerIds())
-                .containsExactly(FindingId.of(
-                        "Doubtful data a race of two requests POST /users",
-                        Evidence.of(Evidence.Kind.TABLE, "user").text()));
     }
 
     private static Anomaly failureAt(String endpoint, String sql) {

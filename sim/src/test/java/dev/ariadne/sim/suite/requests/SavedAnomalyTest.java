@@ -28,7 +28,7 @@ class SavedAnomalyTest {
         WrongData data = new WrongData("", List.of("seat"), List.of(), List.of(), List.of(), 0, parts);
         Anomaly anomaly = new Anomaly(
                 RACE,
-                new Mismatch(new Difference(0, "", Evidence.NONE, data), List.of(columns), null, List.of()),
+                new Mismatch(new Difference(0, "", Evidence.NONE, data), List.of(columns), null),
                 List.of(new Participant(ANN, "", List.of()), new Participant(second, "", List.of())),
                 List.of());
         Plan plan = SavedAnomaly.addTo(new Plan("sim", 1, new TreeMap<>(), List.of(), List.of()), anomaly);

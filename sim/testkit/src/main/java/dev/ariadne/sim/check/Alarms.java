@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,6 @@ public final class Alarms {
     private final LongSupplier clock;
     private final BooleanSupplier hasStalled;
     private @Nullable Predicate<Observation> stopCondition;
-    private Supplier<Optional<? extends Throwable>> openCycle = Optional::empty;
     private Log log = new Log();
 
     private static final class Log {
@@ -49,11 +47,6 @@ public final class Alarms {
     public Alarms(LongSupplier clock, BooleanSupplier hasStalled) {
         this.clock = clock;
         this.hasStalled = hasStalled;
-    }
-
-    /** Sets the source of {@link Observation#openCycle}. */
-    public void findCyclesWith(Supplier<Optional<? extends Throwable>> source) {
-        openCycle = source;
     }
 
     public void raise(GenericCheck check, Alarm alarm) {
@@ -85,8 +78,7 @@ public final class Alarms {
             settings.ignored.merge(ignoredText.get(), 1L, Long::sum);
         } else if (isFatal ? end() == null : log.seen.add(keyOf(name, where))) {
             Violation violation = new Violation(name, clock.getAsLong(), detail);
-            Throwable cycle = stopCondition == null ? null : openCycle.get().orElse(null);
-            Observation seen = new Observation(violation, where, check, isFatal, hasStalled.getAsBoolean(), cycle);
+            Observation seen = new Observation(violation, where, check, isFatal, hasStalled.getAsBoolean());
             log.observations.add(seen);
             log.fatal = isFatal ? seen : log.fatal;
             if (stopCondition == null) {
@@ -100,10 +92,6 @@ public final class Alarms {
         for (Throwable each : Lists.asList(where, where.getSuppressed())) {
             key.add(List.of(each.getStackTrace()));
             key.add(Evidence.identify(each, Wording.of(each)));
-        }
-        // The differences in a history share one ID, but an entry of version 0.7.0 accepts only one of them.
-        if (name.equals(GenericCheck.WRONG_DATA.title) && where instanceof Alarm alarm) {
-            alarm.formers().forEach(former -> key.add(keyOf(former.title(), former.alarm())));
         }
         return key;
     }

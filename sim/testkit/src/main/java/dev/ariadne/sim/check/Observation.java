@@ -9,16 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param check the generic check that has raised it, or null
  * @param isFatal whether the run cannot continue past it
  * @param followsStall whether the schedule had stalled a thread by then
- * @param openCycle describes the threads that were waiting for each other's locks by then; null if there were none, or if the run has no stop condition
  */
 @Internal
 public record Observation(
-        Violation violation,
-        Throwable where,
-        @Nullable GenericCheck check,
-        boolean isFatal,
-        boolean followsStall,
-        @Nullable Throwable openCycle) {
+        Violation violation, Throwable where, @Nullable GenericCheck check, boolean isFatal, boolean followsStall) {
     /** Returns whether an operation has failed an assertion, and may have left its resources behind. */
     public boolean abandonsOperation() {
         return check == GenericCheck.SWALLOWED_ASSERTION

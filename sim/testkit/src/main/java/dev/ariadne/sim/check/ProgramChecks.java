@@ -46,7 +46,7 @@ public final class ProgramChecks implements MachineListener {
         // Without a workload, a server may be a stub that serves one client and then returns.
         if (isUndisturbed.getAsBoolean() && !hasFailedStart && (status != 0 || (hasWorkload && hasReadiness))) {
             Alarm alarm = new Alarm(exit + ", although no fault had happened.");
-            checks.alarms().raise(GenericCheck.FAILURE_WITHOUT_FAULT, alarm.formerlyWarning(restart + " "));
+            checks.alarms().raise(GenericCheck.FAILURE_WITHOUT_FAULT, alarm);
         }
     }
 

@@ -18,8 +18,8 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * Extracts the part of a failure that stays the same between the runs with one bug: the wording of its message, and the type and the method of its
  * root cause. If a word could be either a value or wording, it counts as wording, because an accepted bug must not cover another one.
  *
- * <p>The results of this class must never change. Version 0.6.0 identified every finding by its wording, and users keep those IDs in their accepted
- * findings and in their plans. To separate more bugs, add {@link Evidence} instead.
+ * <p>The IDs of findings depend on the results of this class, and users keep those IDs in their accepted findings and in their plans. To separate more
+ * bugs, add {@link Evidence} instead.
  */
 @Internal
 public final class Wording {

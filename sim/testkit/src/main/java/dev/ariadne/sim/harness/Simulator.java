@@ -111,7 +111,6 @@ public final class Simulator {
     final CostMeter meter = new CostMeter(sim);
 
     final RunProgress progress = new RunProgress();
-    public final PastDeadlock pastDeadlock = new PastDeadlock();
     final Set<RealInput> inputsOfImages = new LinkedHashSet<>();
 
     /** Grows by the cost of the learning, if the run learns the effects of its requests itself. */
@@ -581,8 +580,6 @@ public final class Simulator {
             there = new Machines(world, supervisor, network, schedule);
             programChecks = new ProgramChecks(checks, new WorkloadHarness(sim)::isUndisturbed);
             there.reportTo(programChecks);
-            alarms.findCyclesWith(there::cycleOfLocks);
-            pastDeadlock.applyTo(there);
             atEnd.push(programChecks::close);
 
             machines = there;

@@ -104,9 +104,7 @@ public final class UnfinishedWork {
                 sim.simulator.alarms.survive(
                         "Unfinished code",
                         detail,
-                        new Alarm(detail)
-                                .identifiedBy(Resources.withoutNumbers(machine.name()))
-                                .formerlyWarning(detail));
+                        new Alarm(detail).identifiedBy(Resources.withoutNumbers(machine.name())));
             }
         }
     }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,16 +31,7 @@ public final class Acceptance {
     private final boolean acceptsAll;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-    /** The finding of the plan that is being replayed or verified, if any. */
-    private final @Nullable FindingId replayed;
-
     private final List<AcceptedFinding> entries = new ArrayList<>();
-
-    /** The entries of version 0.7.0. A later version would have reported the deadlock itself, so its entry for a wait never stands for one. */
-    private final Set<AcceptedFinding> oldEntries;
-
-    /** The entries that have named another {@linkplain Occurrence#otherForms form} of an occurrence. */
-    private final Set<AcceptedFinding> ofOtherForms = ConcurrentHashMap.newKeySet();
 
     /** Each factory also makes the runs of the runner continue past the accepted findings.  */
     public static Acceptance ofSearch(Runner runner, Options options) {
@@ -56,7 +46,6 @@ public final class Acceptance {
 
     private Acceptance(Runner runner, Options options, boolean acceptsAll, @Nullable FindingId replayed) {
         this.acceptsAll = acceptsAll;
-        this.replayed = replayed;
         top = options.get(SimOption.TOP).map(Path::of).orElse(runner.folder.base());
         test = asWord(runner.folder.test());
         scope = runner.folder.scope().isEmpty() ? "." : asWord(runner.folder.scope());
@@ -68,12 +57,7 @@ public final class Acceptance {
         }
         entries.sort(Comparator.comparing((AcceptedFinding entry) -> entry.id().isWildcard())
                 .thenComparing(AcceptedFinding::isImprecise));
-        oldEntries = entries.stream()
-                .filter(entry -> file.isOld(entry) || entry.isImprecise())
-                .collect(ImmutableSet.toImmutableSet());
         runner.stopAt(isEmpty() ? null : this::stopsRun);
-        runner.findSymptomsIf(run ->
-                !oldEntries.isEmpty() && !Occurrence.failuresOf(run).stream().allMatch(this::hasEntryFor));
     }
 
     /** A run ends at its first finding that is not accepted. */
@@ -104,37 +88,10 @@ public final class Acceptance {
 
     /** Returns the entries that name an occurrence, the most precise first. */
     Stream<AcceptedFinding> entriesFor(Occurrence occurrence) {
-        List<AcceptedFinding> all = acceptableForms(occurrence)
-                .flatMap(form -> entriesOf(occurrence, form))
-                .toList();
-        all.stream()
-                .filter(entry -> entriesOfForm(occurrence).noneMatch(entry::equals))
-                .forEach(ofOtherForms::add);
-        return all.stream();
-    }
-
-    private Stream<AcceptedFinding> entriesOf(Occurrence occurrence, Occurrence form) {
-        return entriesOfForm(form).filter(entry -> form.equals(occurrence) || oldEntries.contains(entry));
-    }
-
-    private boolean isAcceptedByEntry(Occurrence occurrence) {
-        return acceptableForms(occurrence)
-                .anyMatch(form -> decide(entriesOf(occurrence, form), form.followsFault(), /* acceptsAll= */ false));
-    }
-
-    /** The plan and an entry may name one finding with the IDs of different versions. */
-    private Stream<Occurrence> acceptableForms(Occurrence occurrence) {
-        boolean isReplayed = replayed != null
-                && !replayed.isWildcard()
-                && occurrence.forms().anyMatch(form -> form.isNamedBy(replayed));
-        return isReplayed ? Stream.empty() : occurrence.forms();
-    }
-
-    private Stream<AcceptedFinding> entriesOfForm(Occurrence occurrence) {
         return entries.stream()
                 .filter(entry -> entry.isImprecise()
-                        ? occurrence.isNamedBy(entry.id())
-                        : occurrence.isNamedExactlyBy(entry.id()));
+                        ? entry.id().place().equals(occurrence.id().place())
+                        : entry.names(occurrence.id()));
     }
 
     /** Returns whether the file names an occurrence, even if its entry is imprecise, or the qualifier {@code after-faults} excludes it. */
@@ -186,7 +143,7 @@ public final class Acceptance {
     }
 
     public boolean accepts(Occurrence occurrence) {
-        return isPossible(occurrence) && (acceptsAll || isAcceptedByEntry(occurrence));
+        return isPossible(occurrence) && decide(entriesFor(occurrence), occurrence.followsFault(), acceptsAll);
     }
 
     /** Returns whether a run has reached the end of the test, or a finding that may end every run. */
@@ -237,9 +194,7 @@ public final class Acceptance {
                 file.addFinding(
                         newEntryFor(each), Sets.intersection(named.get(each.id), imprecise), each.first.summary());
             }
-            // The entry of another form may have further causes, so it stays.
-            file.removeFindings(Sets.difference(imprecise, ofOtherForms));
-            file.renew(Sets.intersection(imprecise, ofOtherForms));
+            file.removeFindings(imprecise);
         });
         List<String> lines = new ArrayList<>();
         long added =

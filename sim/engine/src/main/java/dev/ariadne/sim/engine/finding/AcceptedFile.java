@@ -3,7 +3,6 @@ package dev.ariadne.sim.engine.finding;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
-import com.google.common.collect.Maps;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
@@ -16,9 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +44,8 @@ public final class AcceptedFile {
     /** Version 0.7.0 wrote these lines below the first line of the header. */
     private static final Set<String> OLD_HEADER = Set.of(
             "# flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.",
-            "# finding: a known bug that a @SimTest finds. Any other finding still fails that test.");
-
-    /** Follows the entries of version 0.7.0 in a file that a later version has updated. */
-    private static final String END_OF_OLD_ENTRIES =
-            "# Version 0.7.0 wrote the entries above. One that accepts a wait also accepts a deadlock before that wait.";
+            "# finding: a known bug that a @SimTest finds. Any other finding still fails that test.",
+            "# Version 0.7.0 wrote the entries above. One that accepts a wait also accepts a deadlock before that wait.");
 
     private static final String COMMENT = "(?:\\s+#\\s*(?<comment>.*))?";
     private static final Pattern LINE = Pattern.compile("finding\\s+(" + AcceptedFinding.FORMAT + ")" + COMMENT);
@@ -64,9 +58,6 @@ public final class AcceptedFile {
 
     /** The entries with their comments. */
     private final Map<AcceptedFinding, String> entries = new TreeMap<>(Comparator.comparing(AcceptedFinding::toString));
-
-    /** The entries that version 0.7.0 has written, and that {@code -Dsim.accept} has not renewed. */
-    private final Set<AcceptedFinding> oldEntries = new HashSet<>();
 
     /** The lines that consist of a comment, apart from the header. */
     private final List<String> comments = new ArrayList<>();
@@ -88,8 +79,6 @@ public final class AcceptedFile {
                 entries.put(AcceptedFinding.parse(line.group(1).replaceAll("\\s+", " ")), commentOf(line));
             } else if (old.matches()) {
                 migrate(old);
-            } else if (text.equals(END_OF_OLD_ENTRIES)) {
-                oldEntries.addAll(entries.keySet());
             } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals) && !OLD_HEADER.contains(text)) {
                 comments.add(text);
             } else if (!text.isEmpty() && !text.startsWith("#")) {
@@ -99,11 +88,6 @@ public final class AcceptedFile {
                         + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
             }
         }
-        if (oldEntries.isEmpty() && lines.stream().anyMatch(OLD_HEADER::contains)) {
-            oldEntries.addAll(entries.keySet());
-        }
-        // Only an exact entry of a @SimTest can stand for a deadlock.
-        oldEntries.removeIf(entry -> entry.scope() == null);
     }
 
     private static String commentOf(Matcher line) {
@@ -160,27 +144,13 @@ public final class AcceptedFile {
     private String text() {
         StringBuilder text = new StringBuilder(HEADER);
         comments.forEach(comment -> text.append(comment).append('\n'));
-        if (entries.keySet().stream().anyMatch(this::isOld)) {
-            append(Maps.filterKeys(entries, this::isOld), text);
-            text.append(END_OF_OLD_ENTRIES).append('\n');
-        }
-        append(Maps.filterKeys(entries, entry -> !isOld(entry)), text);
+        append(entries, text);
         return text.toString();
     }
 
     private static void append(Map<AcceptedFinding, String> entries, StringBuilder text) {
         entries.forEach((entry, comment) ->
                 text.append(FINDING + " " + entry + (comment.isEmpty() ? "" : "  # " + comment) + "\n"));
-    }
-
-    /** Returns whether an entry comes from version 0.7.0, which reported some findings in {@linkplain Occurrence#otherForms another form}. */
-    boolean isOld(AcceptedFinding entry) {
-        return oldEntries.contains(entry);
-    }
-
-    /** Makes entries accept only the findings that they name. */
-    void renew(Collection<AcceptedFinding> renewed) {
-        renewed.forEach(oldEntries::remove);
     }
 
     /** Returns the accepted findings of all tests. */
@@ -194,12 +164,10 @@ public final class AcceptedFile {
      */
     public void addFinding(AcceptedFinding found, Set<AcceptedFinding> imprecise, String comment) {
         AcceptedFinding merged = found;
-        boolean staysOld = false;
         Set<String> kept = new LinkedHashSet<>();
         for (AcceptedFinding earlier : findings()) {
             if (earlier.isFor(found) || imprecise.contains(earlier)) {
                 merged = merged.widenedBy(earlier);
-                staysOld |= earlier.isFor(found) && isOld(earlier);
                 kept.add(earlier.isFor(found) ? entries.remove(earlier) : entries.get(earlier));
             }
         }
@@ -208,9 +176,6 @@ public final class AcceptedFile {
         }
         kept.remove("");
         entries.put(merged, String.join("; ", kept));
-        if (staysOld) {
-            oldEntries.add(merged);
-        }
     }
 
     public void removeFindings(Set<AcceptedFinding> findings) {

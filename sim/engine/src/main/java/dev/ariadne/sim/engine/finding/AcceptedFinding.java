@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * An entry of the {@link AcceptedFile} that accepts a finding.
  *
  * @param scope the module and the package of the test, or null for an entry in the format of version 0.6.0. Such an entry applies to every test with
- *     its name, and its ID may be a {@linkplain FindingId#ofWording hash of the wording}.
+ *     its name, and its ID may be a hash of only the wording.
  */
 public record AcceptedFinding(
         String test,

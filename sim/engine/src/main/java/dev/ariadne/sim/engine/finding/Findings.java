@@ -42,10 +42,10 @@ public final class Findings {
 
     /** Adds a failure that only all runs together show. It belongs to no time, so it neither precedes nor follows a fault. */
     public void decideForBatch(SeedFailure failure, RunResult anyRun) {
-        Occurrence plain = Occurrence.of(failure, /* endsRun= */ false, /* followsFault= */ false, List.of())
+        Occurrence plain = Occurrence.of(failure, /* endsRun= */ false, /* followsFault= */ false)
                 .get(0);
         Occurrence occurrence =
-                new Occurrence(plain.id(), failure, false, acceptance.has(plain, Qualifier.AFTER_FAULTS), List.of());
+                new Occurrence(plain.id(), failure, false, acceptance.has(plain, Qualifier.AFTER_FAULTS));
         var unused = decide(List.of(occurrence), RunSpec.ofSeed(anyRun.seed()), anyRun, /* belongsToRun= */ false);
     }
 

@@ -96,7 +96,7 @@ public record FailureKind(String title, String place) {
         };
     }
 
-    /** Returns the {@link Wording} of a failure. The IDs of version 0.6.0 depend on this result, so it must never change. */
+    /** Returns the {@link Wording} of a failure. The IDs of findings depend on this result. */
     static String wording(SeedFailure failure) {
         Throwable where = failure.where();
         String detail = failure.violation().detail();

@@ -22,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,16 +41,8 @@ public record FindingId(String place, String evidence) implements Serializable {
     /** A method with at most this many lines makes an assertion on behalf of its callers, which may each show another bug. */
     private static final int HELPER_LINES_MAX = 6;
 
-    public static FindingId of(SeedFailure failure) {
-        return of(
-                failure,
-                (thrown, wording) -> isOfLinearizability(thrown)
-                        ? Wording.ofFirstSentence(String.valueOf(thrown.getMessage()))
-                        : Evidence.identify(thrown, wording));
-    }
-
     /** The first sentence of this assertion names the anomaly, such as a stale read. The wording of its explanation differs between the runs of one bug. */
-    public static boolean isOfLinearizability(Throwable thrown) {
+    private static boolean isOfLinearizability(Throwable thrown) {
         return Stream.of(thrown.getStackTrace())
                 .limit(1)
                 .anyMatch(frame -> frame.getClassName().equals("dev.ariadne.checker.report.Linearizability"));
@@ -62,19 +53,12 @@ public record FindingId(String place, String evidence) implements Serializable {
         return new FindingId(hash(subject, 6), hash(evidence, 4));
     }
 
-    /** Returns the ID that version 0.6.0 gave a failure. It has the same place, but several bugs may share its wording. */
-    public static FindingId ofWording(SeedFailure failure) {
-        return of(failure, (thrown, wording) -> wording);
-    }
-
-    private static FindingId of(SeedFailure failure, BiFunction<Throwable, String, String> identify) {
+    public static FindingId of(SeedFailure failure) {
         if (failure.where() instanceof Alarm
                 && Wording.rootOf(failure.where()) instanceof AssertionError swallowed
                 && !(swallowed instanceof Alarm)) {
             // An assertion is the same finding whether it has ended a thread, or has made a generic check fail.
-            return of(
-                    new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed),
-                    identify);
+            return of(new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed));
         }
         List<StackTraceElement> frames = FailureKind.location(failure);
         boolean isInHelper = frames.size() > 1 && linesOf(frames.get(0)).size() <= HELPER_LINES_MAX;
@@ -89,11 +73,14 @@ public record FindingId(String place, String evidence) implements Serializable {
         if (place.isEmpty() && failure.where() instanceof Alarm) {
             place = Splitter.on(' ').splitToStream(wording).limit(OPENING_WORDS).collect(Collectors.joining(" "));
         }
-        String evidence = identify.apply(FailureKind.firstOfGroup(failure.where()), wording);
+        Throwable thrown = FailureKind.firstOfGroup(failure.where());
+        String evidence = isOfLinearizability(thrown)
+                ? Wording.ofFirstSentence(String.valueOf(thrown.getMessage()))
+                : Evidence.identify(thrown, wording);
         return new FindingId(hash(kind.title() + " " + place, 6), hash(evidence, 4));
     }
 
-    /** Returns nothing for a plan that was written by hand, or by a version before 0.6.0. */
+    /** Returns nothing for a plan that names no finding, such as one that was written by hand. */
     public static Optional<FindingId> of(Plan plan) {
         return parse(plan.knob(Knob.SAVED_FINDING));
     }

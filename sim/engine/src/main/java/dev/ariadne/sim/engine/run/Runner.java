@@ -25,7 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +41,6 @@ public abstract class Runner {
     /** Null if the runs end at their first observation. */
     volatile @Nullable BiPredicate<Sim, Observation> stopCondition;
 
-    /** Selects the failed runs that are repeated {@linkplain dev.ariadne.sim.harness.PastDeadlock past their deadlocks}. */
-    volatile Predicate<RunResult> needsSymptoms = run -> false;
-
     /** @param hang the real time after which a run fails and ends the batch */
     protected Runner(OutputFolder folder, ReplayLine replay, Duration hang) {
         this.folder = folder;
@@ -58,11 +54,6 @@ public abstract class Runner {
     /** Selects the observation at which each later run ends. */
     public void stopAt(@Nullable BiPredicate<Sim, Observation> condition) {
         stopCondition = condition;
-    }
-
-    /** Selects the later runs that need the symptoms of their deadlocks. */
-    public void findSymptomsIf(Predicate<RunResult> condition) {
-        needsSymptoms = condition;
     }
 
     /** Runs a plan, or the seed if the plan is null. */

@@ -7,7 +7,6 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.References;
 import dev.ariadne.sim.harness.SavedEffects;
-import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
@@ -60,21 +59,7 @@ public final class SeedRunner extends Runner {
                 early == null ? watched : early.watching(watched), spec, budget, trace, references, stopCondition);
         Simulator ended = Simulator.of(sim);
         boolean isOrdinary = spec.isOrdinary() && !ended.costs().hasLightLoad() && !ended.racesRequests();
-        Ended result = RunResult.of(sim, isOrdinary ? null : Simulator.of(sim).plan());
-        SeedFailure failure = result.failure();
-        if (failure != null && FailureKind.isDeadlock(failure) && needsSymptoms.test(result)) {
-            ended.pastDeadlock.setRepetition(playPastDeadlocks(spec));
-        }
-        return result;
-    }
-
-    private Sim playPastDeadlocks(RunSpec spec) {
-        Simulation withoutCycles = sim -> {
-            Simulator.of(sim).pastDeadlock.ignoreCycles();
-            runTest(sim, spec);
-        };
-        Trace trace = spec.isSwept() ? new Trace().withSteps() : new Trace();
-        return Simulator.play(withoutCycles, spec, budget, trace, references, (run, seen) -> false);
+        return RunResult.of(sim, isOrdinary ? null : ended.plan());
     }
 
     private void runTest(Sim sim, RunSpec spec) throws Exception {

@@ -42,10 +42,9 @@ class AcceptedFileTest {
                 # Each line accepts one finding of a test. Any other finding still fails that test.
                 # Ticket 7
                 # not-simulated a.JniTest#loads  # It calls a native method.
-                finding requests 3fa2c1-9b0e in=shop  # Wrong data
-                # Version 0.7.0 wrote the entries above. One that accepts a wait also accepts a deadlock before that wait.
                 finding a.ATest#rare 41a24b-*  # found by a hunt
                 finding a.MailTest#* 13953b-*
+                finding requests 3fa2c1-9b0e in=shop  # Wrong data
                 """);
         assertThat(new AcceptedFile(top).findings()).isEqualTo(before);
     }

@@ -5,7 +5,6 @@ import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.Table;
-import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.compare.Specification.Effect;
 import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
@@ -336,7 +335,7 @@ final class AbandonedRequest {
                 mark.rank() < 2 ? mark.value : "",
                 new RowDiff(base.owned(), actual),
                 evidence,
-                Former.doubtfulData(step, evidence));
+                step);
     }
 
     private Deviation.Kind kindAfter(List<Row> sent) {

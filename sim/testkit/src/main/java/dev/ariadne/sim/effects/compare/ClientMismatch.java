@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Operation;
@@ -31,11 +30,6 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
         UNUSUAL_READ,
         RESPONSE,
         TWO_SUCCESSES;
-
-        /** Returns whether the response is that of another order. */
-        boolean isOfOtherOrder() {
-            return this == STATUSES_OF_RACE || this == STALE_READ;
-        }
     }
 
     static ClientMismatch closest(Kind kind, Operation operation, int step, List<Row> permitted, Row actual) {
@@ -157,10 +151,7 @@ record ClientMismatch(Kind kind, Operation operation, int step, Row expected, Ro
                 List.of(),
                 operation.tail.isEmpty() ? 0 : operation.tail.get(0).startNanos,
                 new WrongData.Parts(introduction, diff.changes(), remarks));
-        Difference difference = new Difference(step, headline, evidence(requests), data);
-        return kind.isOfOtherOrder()
-                ? difference
-                : difference.formerly(Former.doubtfulData(step, difference.evidence()));
+        return new Difference(step, headline, evidence(requests), data);
     }
 
     private static Row statusOf(Row response) {

@@ -2,7 +2,6 @@ package dev.ariadne.sim.effects.compare;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param place the table or the column that differs
  * @param claim states the difference in a sentence without its period
  * @param status the status that marks the request as abandoned, or an empty string
+ * @param step the request at whose line the report places the difference
  */
 public record Deviation(
         @Nullable Operation operation,
@@ -28,7 +28,7 @@ public record Deviation(
         String status,
         RowDiff diff,
         Evidence evidence,
-        Former former) {
+        int step) {
     /** Says how the difference can reach a client. */
     enum Kind {
         /** The service has sent it to a stub or a topic. */
@@ -65,13 +65,7 @@ public record Deviation(
                         : change.column().substring(column.length()) + " is " + line.after() + " instead of "
                                 + line.before();
         int step = specification.firstWriterOf(Set.of(place));
-        Former former = Former.doubtfulData(step, evidence);
-        return new Deviation(operation, kind, place, occasion + place + claim, "", diff, evidence, former);
-    }
-
-    /** Returns the request at whose line the report places the difference. */
-    int step() {
-        return former.step();
+        return new Deviation(operation, kind, place, occasion + place + claim, "", diff, evidence, step);
     }
 
     /** Returns the statuses of a changed cell or an added row that replace a usual value. The text of an error replaces none. */

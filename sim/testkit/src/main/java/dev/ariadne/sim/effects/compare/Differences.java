@@ -6,12 +6,8 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
-import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.compare.Difference.Former;
-import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Counts;
-import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
 import dev.ariadne.sim.effects.rows.Orders;
 import dev.ariadne.sim.effects.rows.Row;
@@ -20,8 +16,6 @@ import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,15 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Groups the mismatches and the visible deviations of a comparison, and describes the first of each group. */
 final class Differences {
-    /** Each such line doubles the number of former IDs. */
-    private static final int OMITTED_LINES_MAX = 4;
-
     private final Specification specification;
     private final Comparison comparison;
     private final List<Operation> operations;
-
-    /** The larger case in which version 0.7.0 reported a case. It did not separate a history from the other rows without an owner. */
-    private final Map<Case, Case> formerCases = new HashMap<>();
 
     /** @param operation null if no operation is known to have caused the difference */
     private record Case(
@@ -48,7 +36,7 @@ final class Differences {
             List<Integer> steps,
             RowDiff diff,
             String remark,
-            @Nullable Former former) {
+            boolean isDuplicateNumber) {
         boolean isRace() {
             return operation != null && operation.isRace;
         }
@@ -63,19 +51,17 @@ final class Differences {
     /** @param wrongCommon the wrong part of the common data */
     List<Difference> all(Counts wrongCommon) {
         Stream<Case> ofOwners = comparison.findings.mismatches.stream()
-                .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), "", each.former()));
+                .map(each -> caseOf(
+                        each.operation(), new RowDiff(each.expected(), each.actual()), "", each.isDuplicateNumber()));
         Counts ownerless = wrongCommon.filter(Row::isWhole);
         List<Case> parts = casesOf(
                 ownerless.filter(row -> !isHistory(row.table())), ownerless.filter(row -> isHistory(row.table())));
-        if (parts.size() > 1) {
-            parts.forEach(part -> formerCases.put(part, caseOf(ownerless)));
-        }
         Stream<Case> ofCommon = Stream.concat(parts.stream(), casesOf(wrongCommon.minus(ownerless)).stream());
         List<Case> cases = new ArrayList<>();
         ListMultimap<String, Case> ofHistories = LinkedListMultimap.create();
         Stream.concat(ofOwners, ofCommon).forEach(found -> {
             Set<String> tables = found.diff.tables(RowDiff.Kind.values());
-            if (found.former == null && !tables.isEmpty() && tables.stream().allMatch(this::isHistory)) {
+            if (!found.isDuplicateNumber && !tables.isEmpty() && tables.stream().allMatch(this::isHistory)) {
                 tables.forEach(table -> ofHistories.put(table, found));
             } else {
                 cases.add(found);
@@ -89,7 +75,7 @@ final class Differences {
         return Stream.concat(
                         Stream.concat(Multimaps.asMap(byHeadline).values().stream(), further)
                                 .map(this::describeFailure),
-                        ofHistories.keySet().stream().flatMap(table -> describeHistory(table, ofHistories.get(table))))
+                        ofHistories.keySet().stream().map(table -> describeHistory(table, ofHistories.get(table))))
                 .toList();
     }
 
@@ -104,9 +90,9 @@ final class Differences {
             List<Case> group = equal.stream()
                     .map(Deviation::operation)
                     .distinct()
-                    .map(operation -> new Case(operation, List.of(first.step()), first.diff(), "", null))
+                    .map(operation -> new Case(operation, List.of(first.step()), first.diff(), "", false))
                     .toList();
-            all.add(describe(group, first.claim(), first.evidence(), remark).formerly(first.former()));
+            all.add(describe(group, first.claim(), first.evidence(), remark));
         }
         return all;
     }
@@ -114,85 +100,25 @@ final class Differences {
     private Difference describeFailure(List<Case> group) {
         Case first = group.get(0);
         List<String> remarks = new ArrayList<>(first.remark.lines().toList());
-        if (first.former != null) {
+        if (first.isDuplicateNumber) {
             Set<String> places = Set.of(first.diff.lines.get(0).label());
             remarks.add("If these numbers may begin again, add " + Learned.settingFor(places) + ".");
         } else if (mayBeAsynchronousLog(first.diff)) {
             remarks.add("If that table is only a log, add "
                     + Learned.settingFor(first.diff.tables(RowDiff.Kind.values())) + ".");
         }
-        Difference found = describe(group, headline(first), evidenceOf(first), remarks);
-        return new Difference(found.step(), found.identity(), found.evidence(), found.data(), formersOf(first));
+        return describe(group, headline(first), evidenceOf(first), remarks);
     }
 
-    /**
-     * No check can distinguish a lost entry of an audit log from one of a ledger. The user decides that once for the table, so its differences share one
-     * ID. They remain separate, because an entry of version 0.7.0 must accept only the difference that it has named.
-     */
-    private Stream<Difference> describeHistory(String table, List<Case> cases) {
-        return Multimaps.asMap(Multimaps.index(cases, this::formersOf)).values().stream()
-                .map(group -> describeEntries(table, group));
-    }
-
-    private Difference describeEntries(String table, List<Case> group) {
+    /** No check can distinguish a lost entry of an audit log from one of a ledger. The user decides that once for the table, so its differences are one finding. */
+    private Difference describeHistory(String table, List<Case> group) {
         Case first = group.get(0);
         List<String> remarks = new ArrayList<>(first.remark.lines().toList());
         remarks.add("This finding covers every difference in " + table + ". If that table is only a log, add "
                 + Learned.settingFor(Set.of(table)) + ".");
         Difference found = describe(group, headline(first), Evidence.of(Evidence.Kind.TABLE, table), remarks);
         return new Difference(
-                specification.firstWriterOf(Set.of(table)),
-                found.identity(),
-                found.evidence(),
-                found.data(),
-                formersOf(first));
-    }
-
-    /** Version 0.7.0 omitted counters, times and errors from an ID if their names suggested that, and doubted a difference only in them. */
-    private List<Former> formersOf(Case current) {
-        Case found = formerCases.getOrDefault(current, current);
-        if (found.former != null) {
-            return List.of(found.former);
-        }
-        List<RowDiff.Line> lines = found.diff.lines;
-        Set<RowDiff.Line> optional = lines.stream()
-                .filter(this::mayHaveBeenOmitted)
-                .limit(OMITTED_LINES_MAX)
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        List<Former> formers = new ArrayList<>();
-        for (Set<RowDiff.Line> omitted : Sets.powerSet(optional)) {
-            List<Evidence> kept = lines.stream()
-                    .filter(line -> !omitted.contains(line))
-                    .map(RowDiff.Line::evidence)
-                    .toList();
-            if (omitted.isEmpty() || !kept.isEmpty()) {
-                formers.add(Former.failure(
-                        found.steps.get(0),
-                        Evidence.of(Evidence.Kind.REQUEST, subjectOf(found)).and(Evidence.ofAll(kept))));
-            }
-        }
-        if (lines.size() == 1 && lines.get(0).kind() == RowDiff.Kind.CHANGED) {
-            formers.add(Deviation.of(
-                            specification,
-                            Disturbance.NONE,
-                            found.operation,
-                            Deviation.Kind.STORED,
-                            found.diff,
-                            lines.get(0))
-                    .former());
-        }
-        return formers;
-    }
-
-    private boolean mayHaveBeenOmitted(RowDiff.Line line) {
-        Column column = new Column(line.table(), line.whole().get().column());
-        return !specification.writes(line.table())
-                || (line.kind() == RowDiff.Kind.CHANGED
-                        && (specification.counters().contains(column)
-                                || specification.counters().containsShared(column.place())
-                                || List.of(line.before(), line.after()).contains(StoredRow.TIME)
-                                || line.before().equals("null")
-                                || specification.states().valuesOf(column).equals(Set.of("0"))));
+                specification.firstWriterOf(Set.of(table)), found.identity(), found.evidence(), found.data());
     }
 
     private Evidence evidenceOf(Case found) {
@@ -213,7 +139,7 @@ final class Differences {
         Counts actual = data.common;
         RowDiff diff = new RowDiff(actual.minus(excess), actual);
         if (excess.rows().noneMatch(Row::isWhole)) {
-            return caseOf(null, diff, "All operations share these rows. The table shows their total change.", null);
+            return caseOf(null, diff, "All operations share these rows. The table shows their total change.", false);
         }
         // An orphan still has the key of its deleted parent. Rows that other operations leave too identify no
         // operation.
@@ -235,11 +161,11 @@ final class Differences {
                 owner,
                 diff,
                 "These rows have no owner: they contain no operation's ID, and are linked to no row that does.",
-                null);
+                false);
     }
 
     /** Names a race, or a failed request that writes the wrong tables, or else the first request that writes them. */
-    private Case caseOf(@Nullable Operation operation, RowDiff diff, String remark, @Nullable Former former) {
+    private Case caseOf(@Nullable Operation operation, RowDiff diff, String remark, boolean isDuplicateNumber) {
         List<Integer> all = Orders.upTo(specification.settings.requests().size());
         List<Integer> writers = all.stream()
                 .filter(step -> !Collections.disjoint(
@@ -249,7 +175,8 @@ final class Differences {
         boolean namesTail = operation != null
                 && !tail.isEmpty()
                 && (operation.isRace || writers.isEmpty() || writers.containsAll(tail));
-        return new Case(operation, namesTail ? tail : writers.isEmpty() ? all : writers, diff, remark, former);
+        return new Case(
+                operation, namesTail ? tail : writers.isEmpty() ? all : writers, diff, remark, isDuplicateNumber);
     }
 
     private String nameOf(int step) {

@@ -2,8 +2,6 @@ package dev.ariadne.sim.effects.compare;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
-import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.compare.RowFindings.Mismatch;
 import dev.ariadne.sim.effects.rows.Column;
 import dev.ariadne.sim.effects.rows.Operation;
@@ -58,15 +56,10 @@ final class DuplicateNumbers {
 
     private void report(Numbering.Entry entry, Operation operation, String firstOwner) {
         Column column = entry.column();
-        Former former = Former.doubtfulData(
-                specification.firstWriterOf(Set.of(column.place())),
-                Evidence.of(Evidence.Kind.TABLE, column.table())
-                        .and(Evidence.Kind.COLUMN, column.name())
-                        .and(Evidence.Kind.STATE, "duplicate"));
         findings.fail(new Mismatch(
                 operation,
                 column.asRow("a unique number"),
                 column.asRow(entry.value() + ", like " + firstOwner),
-                former));
+                /* isDuplicateNumber= */ true));
     }
 }

@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.KeyCounters;
@@ -387,14 +386,11 @@ public final class EffectsCheck {
         List<Request> requests = specification.settings.requests();
         String request = requests.get(attempt.step).name();
         return Difference.of(
-                        attempt.step,
-                        request + " " + attempt.result + ", but without faults and races it always "
-                                + String.join(" or ", specification.resultsOf(attempt.step)),
-                        Evidence.of(Evidence.Kind.REQUEST, request).and(Evidence.Kind.STATUS, attempt.result),
-                        List.of(
-                                "The first such operation is " + operation.id + ".",
-                                operation.describeResponses(requests)))
-                .formerly(Former.withoutEvidence(attempt.step));
+                attempt.step,
+                request + " " + attempt.result + ", but without faults and races it always "
+                        + String.join(" or ", specification.resultsOf(attempt.step)),
+                Evidence.of(Evidence.Kind.REQUEST, request).and(Evidence.Kind.STATUS, attempt.result),
+                List.of("The first such operation is " + operation.id + ".", operation.describeResponses(requests)));
     }
 
     /** Returns the columns that the restart of the learning run has changed in existing rows. */
@@ -402,11 +398,10 @@ public final class EffectsCheck {
         Set<String> places = specification.masks.changedByRestart();
         return places.stream()
                 .map(place -> Difference.of(
-                                specification.firstWriterOf(Set.of(place)),
-                                "A restart changes " + place + " in existing rows",
-                                Evidence.of(Evidence.Kind.COLUMN, place).and(Evidence.Kind.PHASE, "restart"),
-                                List.of("If that is correct, add " + Learned.settingFor(Set.of(place)) + "."))
-                        .formerly(Former.withoutEvidence(specification.firstWriterOf(places))))
+                        specification.firstWriterOf(Set.of(place)),
+                        "A restart changes " + place + " in existing rows",
+                        Evidence.of(Evidence.Kind.COLUMN, place).and(Evidence.Kind.PHASE, "restart"),
+                        List.of("If that is correct, add " + Learned.settingFor(Set.of(place)) + ".")))
                 .toList();
     }
 }

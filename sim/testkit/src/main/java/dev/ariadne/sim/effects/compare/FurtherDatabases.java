@@ -3,7 +3,6 @@ package dev.ariadne.sim.effects.compare;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.check.Evidence;
-import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Observer;
 import dev.ariadne.sim.effects.rows.Operation;
@@ -142,7 +141,6 @@ public final class FurtherDatabases implements Serializable {
         lines.addAll(found.diff.sideBySide("closest serial order", "this run"));
         lines.add("If that database only records attempts or belongs to another program, add "
                 + Learned.settingFor(found.diff.tables(RowDiff.Kind.values())) + ".");
-        return Difference.of(step, "An operation left " + found.diff.summary(), found.evidence(), lines)
-                .formerly(Former.doubtfulData(step, found.diff.evidence()));
+        return Difference.of(step, "An operation left " + found.diff.summary(), found.evidence(), lines);
     }
 }

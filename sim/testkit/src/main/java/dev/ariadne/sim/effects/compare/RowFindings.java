@@ -1,6 +1,5 @@
 package dev.ariadne.sim.effects.compare;
 
-import dev.ariadne.sim.effects.compare.Difference.Former;
 import dev.ariadne.sim.effects.rows.Counts;
 import dev.ariadne.sim.effects.rows.Disturbance;
 import dev.ariadne.sim.effects.rows.Operation;
@@ -28,15 +27,11 @@ final class RowFindings {
      * Rows of an operation that are wrong.
      *
      * @param expected the closest permitted rows
-     * @param former null unless version 0.7.0 may have reported these rows under another title
+     * @param isDuplicateNumber whether the rows only describe a number that should be unique
      */
-    record Mismatch(
-            Operation operation,
-            Counts expected,
-            Counts actual,
-            @Nullable Former former) {
+    record Mismatch(Operation operation, Counts expected, Counts actual, boolean isDuplicateNumber) {
         Mismatch(Operation operation, Counts expected, Counts actual) {
-            this(operation, expected, actual, null);
+            this(operation, expected, actual, false);
         }
 
         /** In a tie, the report shows the missing half of a request, and not the half that exists. */

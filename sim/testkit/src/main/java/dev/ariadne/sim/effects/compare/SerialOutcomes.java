@@ -4,8 +4,6 @@ import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
-import com.google.common.collect.Sets;
-import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.effects.compare.Circumstances.Event;
 import dev.ariadne.sim.effects.rows.Column;
@@ -26,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,24 +77,11 @@ public final class SerialOutcomes {
      *
      * @param columns the columns that have wrong values, each with its current mask
      * @param excuse says why a correct service can leave these rows, so that they count as not compared; null for wrong data
-     * @param formerEvidence the evidence that version 0.7.0 may have had for the same rows
      */
     public record Mismatch(
             Difference difference,
             List<ColumnMask> columns,
-            @Nullable String excuse,
-            List<Evidence> formerEvidence) {
-        /** Adds the former evidence that names the partitions of tables. Version 0.7.0 treated each partition as a table. */
-        public Mismatch withPartitions(Map<String, List<String>> partitions) {
-            List<Evidence> known = new ArrayList<>(List.of(difference.evidence()));
-            known.addAll(formerEvidence);
-            List<Evidence> all = new ArrayList<>(formerEvidence);
-            SimThread.simulate(() -> {
-                known.forEach(evidence -> all.addAll(FormerEvidence.inPartitions(evidence, partitions)));
-            });
-            return new Mismatch(difference, columns, excuse, all);
-        }
-    }
+            @Nullable String excuse) {}
 
     private record Candidate(String order, Counts expected, RowDiff diff) {}
 
@@ -212,8 +196,7 @@ public final class SerialOutcomes {
             return Optional.of(new Mismatch(
                     describe(closest),
                     wrongColumnsOf(closest.expected, actual),
-                    excuseOf(actual, permitted, circumstances, roles, compared).orElse(null),
-                    formerEvidenceOf(closest, actual, roles)));
+                    excuseOf(actual, permitted, circumstances, roles, compared).orElse(null)));
         });
     }
 
@@ -313,27 +296,6 @@ public final class SerialOutcomes {
         return event.isOfCopies() && threeTimes.equals(twice) && onlyReplacesTexts
                 ? Optional.of("the request only sets values, and a double click may count once")
                 : Optional.empty();
-    }
-
-    /** Version 0.7.0 omitted some columns because of their names, so those columns may be absent from its evidence. */
-    private List<Evidence> formerEvidenceOf(Candidate closest, Counts actual, TableRoles roles) {
-        Set<Set<Column>> groups = new LinkedHashSet<>();
-        if (!roles.allocators.isEmpty()) {
-            groups.add(Sets.union(roles.allocators, roles.allocated));
-        }
-        closest.diff.changes().stream()
-                .filter(change -> FormerEvidence.mayOmit(change.column()))
-                .forEach(change -> groups.add(Set.of(new Column(change.table(), change.column()))));
-        return FormerEvidence.subsetsOf(groups)
-                .map(chosen -> chosen.stream().flatMap(Set::stream).collect(Collectors.toSet()))
-                .map(columns -> diff(
-                                closest.expected.map(row -> TableRoles.without(columns, row)),
-                                actual.map(row -> TableRoles.without(columns, row)),
-                                Counts.NONE)
-                        .evidence())
-                .filter(evidence -> !evidence.equals(Evidence.NONE) && !evidence.equals(closest.diff.evidence()))
-                .distinct()
-                .toList();
     }
 
     private Masks masks() {

@@ -265,8 +265,7 @@ public final class Aftermath implements LoadCheck {
     /** A task that throws in the reference run too may do so on purpose. */
     private void compareActivity(Usage usage) {
         if (usage.isProgrammingError()) {
-            Alarm alarm = alarmOf(usage, "").formerly(GenericCheck.PROGRAMMING_ERROR.title, alarmOf(usage, ""));
-            harness.alarms().raise(GenericCheck.DEAD_TASK, alarm);
+            harness.alarms().raise(GenericCheck.DEAD_TASK, alarmOf(usage, ""));
         } else if (usage.kind() == Usage.Kind.ENDED_TASKS) {
             if (harness.isUndisturbed() || (hasReference && usualAmount(usage) > 0)) {
                 harness.alarms()

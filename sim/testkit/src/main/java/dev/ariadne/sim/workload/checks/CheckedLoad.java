@@ -3,7 +3,6 @@ package dev.ariadne.sim.workload.checks;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.check.Alarm;
-import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.effects.DataStore;
@@ -253,16 +252,12 @@ public final class CheckedLoad {
 
     private void report(Difference difference) {
         load.harness().world().trace().attach(difference.data());
-        Alarm alarm = alarmOf(difference, difference.step(), difference.evidence());
-        for (Difference.Former former : difference.formers()) {
-            alarm.formerly(former.title(), alarmOf(difference, former.step(), former.evidence()));
-        }
-        load.harness().alarms().raise(GenericCheck.WRONG_DATA, alarm);
-    }
-
-    private Alarm alarmOf(Difference difference, int step, Evidence evidence) {
-        return evidence.attachTo(
-                new Alarm(difference.data().detail(), stackOf(step), null).identifiedBy(difference.identity()));
+        Alarm alarm = new Alarm(difference.data().detail(), stackOf(difference.step()), null);
+        load.harness()
+                .alarms()
+                .raise(
+                        GenericCheck.WRONG_DATA,
+                        difference.evidence().attachTo(alarm.identifiedBy(difference.identity())));
     }
 
     private StackTraceElement[] stackOf(int step) {

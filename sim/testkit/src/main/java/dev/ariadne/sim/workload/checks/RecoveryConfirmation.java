@@ -67,11 +67,8 @@ public final class RecoveryConfirmation {
                     detail + "Only " + share().successes() + " of the last " + share().all() + " succeeded.\n"
                             + failure.id() + " failed with " + failure.text());
         } else {
-            Alarm former = new Alarm("The workload " + load.name() + " is still slow after the faults. ");
             harness.alarms()
-                    .raise(
-                            GenericCheck.RECOVERY,
-                            new Alarm(detail + slowness().orElse("")).formerly(GenericCheck.RECOVERY.title, former));
+                    .raise(GenericCheck.RECOVERY, new Alarm(detail + slowness().orElse("")));
         }
     }
 

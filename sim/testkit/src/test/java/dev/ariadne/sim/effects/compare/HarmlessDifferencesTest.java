@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.agent.install.Agent;
-import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.effects.compare.Circumstances.Event;
 import dev.ariadne.sim.effects.compare.Circumstances.Statements;
@@ -94,38 +93,6 @@ class HarmlessDifferencesTest {
         assertThat(edits.excuses(Event.FAILURE, "1,new,3|")).isTrue();
         assertThat(edits.excuses(Event.RACE_OF_IDEMPOTENT_COPIES, "1,new,1|")).isTrue();
         assertThat(edits.excuses(Event.RACE_OF_COPIES, "1,new,1|")).isFalse();
-    }
-
-    @Test
-    void former_evidence_omits_a_column_that_the_earlier_version_ignored() {
-        Service payments = new Service(UPDATE_AND_INSERT, "1,0,k,none|", "1,5,k,late|", "1,10,k,never|");
-        Service withoutText = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|");
-
-        assertThat(payments.after(Event.RACE_OF_COPIES, "1,5,k,late|").formerEvidence())
-                .containsExactly(withoutText
-                        .after(Event.RACE_OF_COPIES, "1,5|")
-                        .difference()
-                        .evidence());
-    }
-
-    @Test
-    void former_evidence_keeps_any_other_column() {
-        Service payments = new Service(UPDATE_AND_INSERT, "1,0,0|", "1,5,7|", "1,10,14|");
-
-        assertThat(payments.after(Event.RACE_OF_COPIES, "1,5,7|").formerEvidence())
-                .isEmpty();
-    }
-
-    @Test
-    void former_evidence_names_the_partitions_of_a_table() {
-        Mismatch lost = new Service(UPDATE_AND_INSERT, "1,0|", "1,5|", "1,10|").after(Event.RACE_OF_COPIES, "1,5|");
-        String text = lost.difference().evidence().text();
-        String first = text.replace("=x", "=x_0");
-        String second = text.replace("=x", "=x_1");
-
-        assertThat(lost.withPartitions(Map.of("x", List.of("x_0", "x_1"))).formerEvidence())
-                .extracting(Evidence::text)
-                .containsExactly(first, second, first + second);
     }
 
     @Test

@@ -212,16 +212,9 @@ class LearnedRolesTest {
 
         List<Difference> all = FakeService.check(program).differences();
 
-        assertThat(all.stream()
-                        .map(found -> List.of(found.step(), found.evidence()))
-                        .distinct())
-                .hasSize(1);
         assertThat(all)
-                .allSatisfy(found -> assertThat(found.data().detail()).endsWith("add .ignoring(\"b\")."))
-                .allSatisfy(found -> assertThat(found.formers()).hasSize(1))
-                .map(Difference::formers)
-                .hasSize(2)
-                .doesNotHaveDuplicates();
+                .singleElement()
+                .satisfies(found -> assertThat(found.data().detail()).endsWith("add .ignoring(\"b\")."));
         assertThat(differences(program.andThen(app -> app.ignored.add("b")))).isEmpty();
     }
 

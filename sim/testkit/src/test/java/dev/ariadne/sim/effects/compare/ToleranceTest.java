@@ -94,16 +94,12 @@ class ToleranceTest {
     }
 
     @Test
-    void short_doubled_and_repeated_refunds_have_different_evidence_but_the_same_former_id() {
+    void short_doubled_and_repeated_refunds_have_different_evidence() {
         List<Difference> found = Stream.of(new int[] {5}, new int[] {40}, new int[] {20, 20})
                 .map(amounts -> Iterables.getOnlyElement(differencesOfRefunds(amounts)))
                 .toList();
 
-        assertThat(found)
-                .map(Difference::evidence)
-                .doesNotHaveDuplicates()
-                .doesNotContain(found.get(0).formers().get(0).evidence());
-        assertThat(found).map(Difference::formers).containsOnly(found.get(0).formers());
+        assertThat(found).map(Difference::evidence).doesNotHaveDuplicates();
         assertThat(differencesOfRefunds(7))
                 .map(Difference::evidence)
                 .containsExactly(found.get(0).evidence());
