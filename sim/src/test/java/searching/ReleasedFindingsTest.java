@@ -50,17 +50,17 @@ class ReleasedFindingsTest {
     }
 
     @Test
-    void old_entry_fails_its_test_until_it_is_refined() throws IOException {
+    void old_entry_fails_its_test_until_it_is_migrated() throws IOException {
         assertThat(job("lost"))
                 .singleElement()
                 .asString()
-                .contains("refine it with -Dsim.accept")
+                .contains(" -Dsim.accept=migrate")
                 .doesNotContain("stale ");
 
-        assertThat(job("lost", "accept=true")).isEmpty();
+        assertThat(job("lost", "accept=migrate")).isEmpty();
         assertThat(entries()).singleElement().asString().doesNotContain(OLD_ID);
         assertThat(job("lost")).isEmpty();
-        assertThat(SAMPLE.summary("once")).doesNotContain("refine it");
+        assertThat(SAMPLE.summary("once")).doesNotContain("migrate");
         assertThat(job("lost doubled")).singleElement().asString().containsPattern("failure .*but was: 2");
     }
 
@@ -75,6 +75,15 @@ class ReleasedFindingsTest {
         assertThat(entries().subList(1, 3))
                 .allMatch(line ->
                         line.matches("finding Charges.once b5aacc-\\w{4} ends-every-run in=\\S+:searching  # SHOP-7"));
+    }
+
+    @Test
+    void migration_accepts_no_other_finding() throws IOException {
+        assertThat(job("lost doubled stock", "accept=migrate")).isNotEmpty();
+
+        assertThat(entries()).singleElement().asString().contains("but was: 0").doesNotContain(OLD_ID);
+        assertThat(job("lost")).isEmpty();
+        assertThat(job("doubled")).singleElement().asString().doesNotContain("migrate");
     }
 
     @Test
@@ -98,10 +107,10 @@ class ReleasedFindingsTest {
     @Test
     void old_plan_verifies_a_fix_even_if_its_entry_has_been_refined() {
         String verify = "verify=" + RELEASED.resolve("lost.plan");
-        assertThat(job("lost", verify)).singleElement().asString().contains("This is the same finding");
+        assertThat(job("lost", verify)).singleElement().asString().contains("fails the same check");
 
         assertThat(job("lost", "accept=true")).isEmpty();
-        assertThat(job("lost", verify)).singleElement().asString().contains("This is the same finding");
+        assertThat(job("lost", verify)).singleElement().asString().contains("fails the same check");
         assertThat(job("", verify)).isEmpty();
     }
 

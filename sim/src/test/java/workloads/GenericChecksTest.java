@@ -583,9 +583,10 @@ class GenericChecksTest {
     @Test
     void idle_system_shows_leaked_files_and_sockets() {
         assertThat(findings("leaksWhenReconnecting", IDLE_SEED))
-                .hasSize(2)
+                .hasSize(3) // the first socket and its replacements come from different lines
                 .anyMatch(text -> text.startsWith("LEAK: app has") && text.contains("open files when it is idle"))
-                .anyMatch(text -> text.matches(".* It has not closed /?log\\."))
+                .anyMatch(
+                        text -> text.matches(".* It has not closed /?log\\. Opened at GenericChecksTest.java:\\d+\\."))
                 .anyMatch(text -> text.startsWith("LEAK: app has not closed") && text.contains("server:7000"));
     }
 

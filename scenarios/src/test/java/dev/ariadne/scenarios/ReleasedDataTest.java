@@ -15,7 +15,10 @@ import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.raft.replica.ReplicatedState;
 import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.engine.finding.AcceptOption;
+import dev.ariadne.sim.engine.finding.AcceptedEntries;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.finding.ShownFinding;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
@@ -167,6 +170,32 @@ class ReleasedDataTest {
 
         assertThat(rewritten.findings()).isNotEmpty().hasSameSizeAs(entries);
         assertThat(Files.readAllLines(copy)).containsAll(entries);
+    }
+
+    /** All samples accept the same bugs, and the entries of version 0.8.0 have their current IDs. */
+    @ParameterizedTest
+    @MethodSource("acceptedFiles")
+    void accepted_file_accepts_its_findings_after_one_migration(Path file, @TempDir Path project) throws IOException {
+        Files.copy(file, project.resolve(AcceptedFile.NAME));
+        List<ShownFinding> shown = new AcceptedFile(file.getParent().resolveSibling("af74534"))
+                .findings().stream()
+                        .map(entry -> new ShownFinding(entry.test(), entry.id(), true, true, "A new comment"))
+                        .toList();
+
+        new AcceptedEntries(project, "cases", new AcceptOption(AcceptOption.Mode.MIGRATE, Set.of())).save(shown, shown);
+
+        AcceptedEntries migrated =
+                new AcceptedEntries(project, "cases", new AcceptOption(AcceptOption.Mode.OFF, Set.of()));
+        assertThat(shown).isNotEmpty().allMatch(finding -> migrated.accepts(finding, shown));
+        assertThat(Files.readAllLines(project.resolve(AcceptedFile.NAME)))
+                .filteredOn(line -> line.startsWith("finding "))
+                .containsExactlyElementsOf(
+                        Files.readAllLines(file.getParent()
+                                        .resolveSibling("af74534")
+                                        .resolve(AcceptedFile.NAME))
+                                .stream()
+                                .filter(line -> line.startsWith("finding "))
+                                .toList());
     }
 
     private static Map<String, byte[]> unpack(Path archive) throws IOException {

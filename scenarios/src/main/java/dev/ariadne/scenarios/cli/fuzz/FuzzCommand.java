@@ -22,11 +22,15 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Runs seeds of a scenario and reports the failures. */
@@ -130,9 +134,22 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
 
     @Option(
             names = "--accept",
+            arity = "0..1",
+            parameterConsumer = AcceptValue.class,
+            paramLabel = "migrate|IDS",
             description =
                     "Add the findings to ariadne-accepted.txt in the current directory. The findings in that file do not fail the command.")
-    private boolean accepts;
+    private String accepted = "false";
+
+    /** Takes the next word only if it is a value of the flag, because the scenario's name may follow the flag too. */
+    static final class AcceptValue implements IParameterConsumer {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli passes a Stack
+        public void consumeParameters(Stack<String> words, ArgSpec flag, CommandSpec command) {
+            boolean hasValue = !words.isEmpty() && words.peek().matches("true|false|migrate|\\p{XDigit}{6}-.*");
+            flag.setValue(hasValue ? words.pop() : "true");
+        }
+    }
 
     @Option(
             names = "--inevitable",

@@ -36,8 +36,8 @@ public enum SimOption {
             "sim.accept",
             FLAG,
             BATCH,
-            "",
-            "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`. With `-Dsim.all`, it accepts the [findings of the existing tests](existing-tests.md#accept-known-problems) instead."),
+            "migrate",
+            "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`. With `-Dsim.all`, it accepts the [findings of the existing tests](existing-tests.md#accept-known-problems) instead. A value selects only [outdated entries](findings.md#migrate-old-entries), or IDs."),
     THREADS(
             "sim.threads",
             NUMBER,

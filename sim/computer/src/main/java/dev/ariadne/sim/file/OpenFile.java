@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import dev.ariadne.sim.world.CallStack;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +16,7 @@ public final class OpenFile {
     final Content file;
     final String path;
     final OpenMode mode;
+    private final SimFiles.Opened opened;
 
     private @Nullable SimFileChannel channel;
     private boolean closed;
@@ -24,7 +26,8 @@ public final class OpenFile {
         this.file = file;
         this.path = path;
         this.mode = mode;
-        files.openFiles.add(path);
+        opened = new SimFiles.Opened(path, new CallStack());
+        files.openFiles.add(opened);
     }
 
     /** Reads the next bytes; returns how many, or −1 at the end of the file. */
@@ -140,7 +143,7 @@ public final class OpenFile {
     public void close() throws IOException {
         if (!closed) {
             closed = true;
-            files.openFiles.remove(files.openFiles.lastIndexOf(path));
+            files.closed(opened);
             if (channel != null) {
                 channel.close();
             }

@@ -11,6 +11,7 @@ import dev.ariadne.sim.disk.FileTree.Opening;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.ActivityLog;
+import dev.ariadne.sim.world.CallStack;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Variation;
 import java.io.IOException;
@@ -65,8 +66,10 @@ public final class SimFiles {
     /** Whether the program may ignore permissions. */
     final boolean isRoot;
 
-    /** The path of each open file. */
-    final List<String> openFiles = new ArrayList<>();
+    final List<Opened> openFiles = new ArrayList<>();
+
+    /** An open file, and the stack of the call that has opened it. */
+    public record Opened(String path, CallStack stack) {}
 
     private final DiskAccess access;
     private final FileTree tree;
@@ -192,7 +195,16 @@ public final class SimFiles {
                 .channel();
     }
 
-    public List<String> openFiles() {
+    @SuppressWarnings("ReferenceEquality") // the stack identifies one opening of a path
+    void closed(Opened file) {
+        int index = openFiles.size() - 1;
+        while (openFiles.get(index) != file) {
+            index--;
+        }
+        openFiles.remove(index);
+    }
+
+    public List<Opened> openFiles() {
         return List.copyOf(openFiles);
     }
 

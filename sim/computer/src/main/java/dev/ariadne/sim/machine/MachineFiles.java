@@ -1,6 +1,7 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.Lists;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.file.IoFiles;
 import dev.ariadne.sim.file.MachinePaths;
@@ -93,6 +94,10 @@ final class MachineFiles extends FileCalls {
     }
 
     List<String> openFiles() {
+        return Lists.transform(opened(), SimFiles.Opened::path);
+    }
+
+    List<SimFiles.Opened> opened() {
         return files.openFiles();
     }
 

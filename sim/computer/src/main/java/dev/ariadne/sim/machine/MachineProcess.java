@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.agent.bytecode.EnumState;
+import dev.ariadne.sim.file.SimFiles;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.NetCalls;
 import dev.ariadne.sim.hook.memory.GarbageHooks;
@@ -198,6 +199,10 @@ final class MachineProcess extends JdkState implements Booted {
 
     List<String> openFiles() {
         return files.openFiles();
+    }
+
+    List<SimFiles.Opened> openedFiles() {
+        return files.opened();
     }
 
     @Override

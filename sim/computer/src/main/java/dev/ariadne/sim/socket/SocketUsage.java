@@ -1,5 +1,6 @@
 package dev.ariadne.sim.socket;
 
+import dev.ariadne.sim.world.CallStack;
 import java.util.List;
 
 /**
@@ -16,7 +17,14 @@ public record SocketUsage(long sentBytes, long silentNanos, List<Connection> con
      * @param hasEnded whether the program has read the end of the stream or received an error
      * @param unusedNanos the time since the program last sent data on the connection or noticed its end
      * @param hasResponse whether the program has received data since it last sent any
+     * @param opening the stack of the call that has connected or accepted the socket
      */
     public record Connection(
-            String peer, boolean isOutgoing, boolean hasEnded, long unusedNanos, long ageNanos, boolean hasResponse) {}
+            String peer,
+            boolean isOutgoing,
+            boolean hasEnded,
+            long unusedNanos,
+            long ageNanos,
+            boolean hasResponse,
+            CallStack opening) {}
 }

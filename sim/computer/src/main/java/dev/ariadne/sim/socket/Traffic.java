@@ -10,6 +10,7 @@ import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
+import dev.ariadne.sim.world.CallStack;
 import dev.ariadne.sim.world.ProtocolDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -148,6 +149,7 @@ final class Traffic {
         /** Whether an incoming connection has received data since it last sent any. */
         private boolean owesResponse;
 
+        private final CallStack opening = new CallStack();
         private final long opened = clock.now();
         private long lastUsed = clock.now();
 
@@ -284,7 +286,8 @@ final class Traffic {
                     hasEnded,
                     clock.now() - lastUsed,
                     clock.now() - opened,
-                    received > 0 && !isInRequest);
+                    received > 0 && !isInRequest,
+                    opening);
         }
 
         void timedOut(String operation) {

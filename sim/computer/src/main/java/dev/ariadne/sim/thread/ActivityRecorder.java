@@ -9,6 +9,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Category;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
+import dev.ariadne.sim.world.CallStack;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
@@ -205,6 +206,11 @@ public final class ActivityRecorder implements ActivityLog {
         if (reading != null && reading.time() <= lastPause.start) {
             add(reading.origin(), Kind.STALE_CLOCK, "", reading.time(), "");
         }
+    }
+
+    /** Returns the innermost lines of the user's code in a stack, or else those outside frameworks. The run need not be traced. */
+    public List<StackTraceElement> linesOf(CallStack stack) {
+        return SimThread.simulate(() -> origins.linesOf(Stacks.plain(stack.frames())));
     }
 
     private void add(Origin origin, Kind kind, String target, long position, String text) {

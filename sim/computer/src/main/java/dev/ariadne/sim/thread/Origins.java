@@ -1,12 +1,14 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.schedule.Frameworks;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the user's code in the stacks of one process. */
 final class Origins {
@@ -41,6 +43,15 @@ final class Origins {
         List<StackTraceElement> frames = known.computeIfAbsent(user.isEmpty() ? library : user, List::copyOf);
         StackTraceElement called = user.isEmpty() || library.isEmpty() ? null : library.get(0);
         return new Origin(thread.name(), frames, false, called, known.computeIfAbsent(callers(stack), List::copyOf));
+    }
+
+    /** Returns the innermost lines of the user's code, or else those outside frameworks. */
+    List<StackTraceElement> linesOf(StackTraceElement[] stack) {
+        List<StackTraceElement> user = Stream.of(stack)
+                .filter(frame -> isOfProgram(frame) && frame.getLineNumber() > 0 && isUser(frame.getClassName()))
+                .toList();
+        return (user.isEmpty() ? callers(stack) : user)
+                .stream().filter(Frames::isOfUser).limit(FRAMES_MAX).toList();
     }
 
     /** Returns the frames outside frameworks and generated proxies. */

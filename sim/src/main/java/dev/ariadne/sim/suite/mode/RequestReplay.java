@@ -111,8 +111,10 @@ final class RequestReplay {
 
     /** A partial fix can change the evidence, so any finding counts. */
     private boolean preventsVerification(Sighting sighting) {
-        return !settings.acceptance.isListed(
-                FindingKind.WRONG_DATA.ownerOf(call.test()), sighting.anomaly().id());
+        return !settings.acceptance.isListedBeside(
+                plan,
+                FindingKind.WRONG_DATA.ownerOf(call.test()),
+                sighting.anomaly().id());
     }
 
     /** A saved selection ends with the exploration that has shown the finding. */

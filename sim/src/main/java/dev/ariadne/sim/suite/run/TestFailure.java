@@ -76,6 +76,14 @@ public record TestFailure(
                 report.followedBy(List.of("")).followedBy(lines));
     }
 
+    /** Adds lines to this failure and to its report. */
+    TestFailure followedBy(List<String> lines) {
+        if (lines.isEmpty()) {
+            return this;
+        }
+        return with(finding.kind(), finding.id(), lines, report.followedBy(lines));
+    }
+
     TestFailure confirmed(String sentence) {
         return with(FindingKind.FAILED, null, List.of(sentence), report);
     }
@@ -85,7 +93,14 @@ public record TestFailure(
                 .toList();
         return new TestFailure(
                 new SuiteFinding(
-                        kind, id, finding.test(), finding.subject(), details, finding.html(), finding.reproduction()),
+                        kind,
+                        id,
+                        finding.test(),
+                        finding.subject(),
+                        details,
+                        finding.html(),
+                        finding.reproduction(),
+                        finding.rank()),
                 thrown,
                 execution);
     }

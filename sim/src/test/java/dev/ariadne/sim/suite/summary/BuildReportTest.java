@@ -219,7 +219,7 @@ class BuildReportTest {
         List<SuiteFinding> findings = Stream.of(kinds)
                 .map(kind -> new SuiteFinding(
                         kind,
-                        new FindingId("3fa2c1", "9b0e"),
+                        FindingId.parse("3fa2c1-9b0e").orElseThrow(),
                         key,
                         "the subject",
                         List.of("the reason"),

@@ -93,6 +93,9 @@ public final class Alarms {
             key.add(List.of(each.getStackTrace()));
             key.add(Evidence.identify(each, Wording.of(each)));
         }
+        if (where instanceof Alarm alarm) {
+            key.add(alarm.origins());
+        }
         return key;
     }
 

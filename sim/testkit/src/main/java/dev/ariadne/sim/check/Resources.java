@@ -1,17 +1,24 @@
 package dev.ariadne.sim.check;
 
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.hook.memory.CollectionFields;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.OpenResources;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.socket.Repetitions;
 import dev.ariadne.sim.socket.SocketUsage;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.world.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +56,9 @@ public final class Resources {
     /** Returns the threads and the outgoing connections of a machine's current process. */
     public static Stream<Usage> handles(Machine machine) {
         List<Usage> all = new ArrayList<>();
-        Multimaps.index(
-                        processOf(machine)
-                                .flatMap(process -> process.threads().stream())
-                                .iterator(),
-                        thread -> withoutNumbers(thread.name()))
-                .asMap()
-                .forEach((name, threads) -> all.add(ofThreads(machine, name, List.copyOf(threads))));
+        threadsOf(machine).asMap().forEach((name, threads) -> all.add(ofThreads(machine, name, List.copyOf(threads))));
         List<String> peers = connectionsOf(machine)
-                .filter(each -> each.isOutgoing() && !each.hasEnded())
+                .filter(Resources::isOpenToServer)
                 .map(SocketUsage.Connection::peer)
                 .toList();
         all.add(new Usage(
@@ -68,21 +69,44 @@ public final class Resources {
         return all.stream();
     }
 
+    private static boolean isOpenToServer(SocketUsage.Connection connection) {
+        return connection.isOutgoing() && !connection.hasEnded();
+    }
+
+    private static ImmutableListMultimap<String, SimThread> threadsOf(Machine machine) {
+        return Multimaps.index(
+                processOf(machine)
+                        .flatMap(process -> process.threads().stream())
+                        .iterator(),
+                thread -> withoutNumbers(thread.name()));
+    }
+
     /** A pool counts once, because it may grow to its limit during an outage. A name such as {@code loop-3-17} also identifies a pool. */
     @SuppressWarnings("ReferenceEquality") // a set would assign identity hashes, which the program could observe
-    private static Usage ofThreads(Machine machine, String name, List<SimThread> threads) {
+    private static List<SimThread> firstOfEachOwner(String name, List<SimThread> threads) {
+        List<SimThread> first = new ArrayList<>();
         List<Object> owners = new ArrayList<>();
         for (SimThread thread : threads) {
             Object pool = ExecutorHooks.poolOf(thread.thread());
-            boolean namesPool = name.indexOf('#') < name.lastIndexOf('#');
-            Object owner = pool != null ? pool : namesPool ? thread.name().replaceFirst("\\d+\\D*$", "") : thread;
+            Object owner = pool != null ? pool : namesPool(name) ? thread.name().replaceFirst("\\d+\\D*$", "") : thread;
             if (owners.stream().noneMatch(other -> owner instanceof String ? owner.equals(other) : owner == other)) {
                 owners.add(owner);
+                first.add(thread);
             }
         }
+        return first;
+    }
+
+    private static boolean namesPool(String name) {
+        return name.indexOf('#') < name.lastIndexOf('#');
+    }
+
+    private static Usage ofThreads(Machine machine, String name, List<SimThread> threads) {
+        List<SimThread> owners = firstOfEachOwner(name, threads);
+        boolean arePools = namesPool(name) || ExecutorHooks.poolOf(owners.get(0).thread()) != null;
         SimThread last = threads.get(threads.size() - 1);
         String text = machine.name() + " has "
-                + Quantities.count(owners.size(), owners.get(0) instanceof SimThread ? "thread" : "thread pool")
+                + Quantities.count(owners.size(), arePools ? "thread pool" : "thread")
                 + " with names such as " + last.name();
         return new Usage(
                 Usage.Kind.THREADS,
@@ -145,37 +169,85 @@ public final class Resources {
 
     /** Reports the sockets that a program has not closed although it has seen their connections end. This needs no workload and takes no time. */
     public static void checkSockets(Machine machine) {
-        List<String> peers = connectionsOf(machine)
-                .filter(each -> each.hasEnded() && each.unusedNanos() >= DEAD_SOCKET_TIME.toNanos())
-                .map(SocketUsage.Connection::peer)
-                .toList();
-        if (!peers.isEmpty()) {
+        List<Handle> dead =
+                socketsOf(machine, each -> each.hasEnded() && each.unusedNanos() >= DEAD_SOCKET_TIME.toNanos());
+        for (List<Handle> leaked : byOrigin(dead)) {
+            List<String> peers = Lists.transform(leaked, Handle::name);
             List<String> others =
                     peers.stream().filter(peer -> !peer.equals(peers.get(0))).toList();
             String detail = machine.name() + " has not closed " + peers.size()
                     + " of its sockets, although it saw their connections end at least " + DEAD_SOCKET_TIME.toSeconds()
                     + " s ago. The first was connected to " + peers.get(0) + "."
                     + (others.isEmpty() ? "" : " Others were connected to " + list(others) + ".");
-            ProgramChecks.of(machine)
-                    .checks
-                    .alarms()
-                    .raise(GenericCheck.LEAK, evidenceOf(peers).attachTo(new Alarm(detail)));
+            ProgramChecks.of(machine).checks.alarms().raise(GenericCheck.LEAK, leakOf(leaked, detail));
         }
     }
 
-    /** Identifies a leak by the paths of its files or the peers of its sockets. */
-    public static Evidence evidenceOf(List<String> leaked) {
+    /**
+     * An open file or socket.
+     *
+     * @param name the path or the peer
+     * @param origin the innermost lines of the code that has opened it
+     */
+    public record Handle(String name, List<StackTraceElement> origin) {}
+
+    private static List<Handle> socketsOf(Machine machine, Predicate<SocketUsage.Connection> isWanted) {
+        return processOf(machine)
+                .flatMap(process -> process.sockets().connections().stream()
+                        .filter(isWanted)
+                        .map(each -> new Handle(each.peer(), OpenResources.linesOf(process, each.opening()))))
+                .toList();
+    }
+
+    /** Groups handles by the code that has opened them, because each such place is a bug of its own. */
+    public static Collection<List<Handle>> byOrigin(List<Handle> handles) {
+        return Multimaps.asMap(Multimaps.index(handles, Handle::origin)).values();
+    }
+
+    /** Identifies a leak by the paths of its files or the peers of its sockets, and by their common origin. */
+    public static Alarm leakOf(List<Handle> leaked, String detail) {
+        List<List<StackTraceElement>> origin = List.of(leaked.get(0).origin);
         return Evidence.ofAll(leaked.stream()
-                .map(name -> Evidence.of(Evidence.Kind.RESOURCE, withoutNumbers(name)))
-                .toList());
+                        .map(handle -> Evidence.of(Evidence.Kind.RESOURCE, withoutNumbers(handle.name)))
+                        .toList())
+                .attachTo(new Alarm(detail + describe(origin)).openedAt(origin));
+    }
+
+    /** Returns a sentence for each origin that has lines, with a leading space. */
+    public static String describe(List<List<StackTraceElement>> origins) {
+        return origins.stream()
+                .filter(lines -> !lines.isEmpty())
+                .map(lines -> " Opened at " + String.join(" < ", Lists.transform(lines, Origin::line)) + ".")
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Returns the places that have each opened at least the given number of the sockets or threads of a usage. The stack of a usage of threads
+     * already has one such place, so the result omits it.
+     */
+    public static List<List<StackTraceElement>> originsOf(Machine machine, Usage usage, int least) {
+        Stream<List<StackTraceElement>> origins = switch (usage.kind()) {
+            case SOCKETS ->
+                socketsOf(machine, Resources::isOpenToServer).stream().map(Handle::origin);
+            case THREADS ->
+                firstOfEachOwner(usage.name(), threadsOf(machine).get(usage.name())).stream()
+                        .map(thread -> thread.startLine().stream().toList());
+            default -> Stream.empty();
+        };
+        return origins.collect(ImmutableMultiset.toImmutableMultiset()).entrySet().stream()
+                .filter(origin ->
+                        origin.getCount() >= least && !origin.getElement().equals(usage.stack()))
+                .map(Multiset.Entry::getElement)
+                .toList();
     }
 
     /** Groups the open files of a process by a hash of their path. The hash omits numbers, which differ between runs. */
-    public static Map<String, List<String>> filesByKind(Machine machine) {
+    public static Map<String, List<Handle>> filesByKind(Machine machine) {
         return processOf(machine)
-                .flatMap(process -> process.openFiles().stream())
+                .flatMap(process -> OpenResources.filesOf(process).stream()
+                        .map(file -> new Handle(file.path(), OpenResources.linesOf(process, file.stack()))))
                 .collect(Collectors.groupingBy(
-                        path -> Integer.toHexString(withoutNumbers(path).hashCode()),
+                        file -> Integer.toHexString(withoutNumbers(file.name).hashCode()),
                         LinkedHashMap::new,
                         Collectors.toList()));
     }

@@ -6,13 +6,19 @@ import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.report.CoveragePage.ListedFinding;
 import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** The list of a test's findings, with one line for each. */
-public record FindingLines(List<ListedFinding> listed) {
+/**
+ * The list of a test's findings, with one line for each.
+ *
+ * @param advice the lines below the list
+ */
+public record FindingLines(List<ListedFinding> listed, List<String> advice) {
     private static final int WIDTH = 150;
     private static final String HEADING = "Findings: ";
 
@@ -21,9 +27,13 @@ public record FindingLines(List<ListedFinding> listed) {
         List<ListedFinding> listed = new ArrayList<>(ofOneRun(findings).listed);
         for (FindingId id : findings.stale()) {
             String advice = "No run has shown this finding. If it is fixed, remove it from " + AcceptedFile.NAME + ".";
-            listed.add(new ListedFinding("stale", id, advice, ""));
+            boolean mayHaveMoved =
+                    findings.hasOldEntry(id) && !findings.failing().isEmpty();
+            String remark = "an earlier version wrote it, so it may stand for a failure above; give " + SimOption.ACCEPT
+                    + " that failure's ID to accept only that failure";
+            listed.add(new ListedFinding("stale", id, advice, mayHaveMoved ? remark : ""));
         }
-        return new FindingLines(listed);
+        return new FindingLines(listed, findings.migrationAdvice());
     }
 
     public static FindingLines ofOneRun(Findings findings) {
@@ -32,16 +42,16 @@ public record FindingLines(List<ListedFinding> listed) {
             String label = findings.isUnsaved(finding) ? "unsaved" : finding.isAccepted ? "accepted" : "failure";
             listed.add(new ListedFinding(label, finding.id, finding.first.summary(), remarksOn(finding, findings)));
         }
-        return new FindingLines(listed);
+        return new FindingLines(listed, findings.migrationAdvice());
     }
 
-    /** Returns a line for each finding that fails although the accepted file names it. */
+    /** Returns a line for each finding that fails although the accepted file names it, and the command of a migration that is due. */
     public static List<String> objections(Findings findings) {
-        return findings.failing().stream()
+        Stream<String> notes = findings.failing().stream()
                 .map(finding -> findings.acceptance.objectionTo(finding.first))
                 .filter(objection -> !objection.isEmpty())
-                .map(objection -> "note: " + objection)
-                .toList();
+                .map(objection -> "note: " + objection);
+        return Stream.concat(notes, findings.migrationAdvice().stream()).toList();
     }
 
     private static String remarksOn(Finding finding, Findings findings) {
@@ -72,6 +82,7 @@ public record FindingLines(List<ListedFinding> listed) {
                     + Ascii.truncate(finding.text(), WIDTH, "...")
                     + (finding.remarks().isEmpty() ? "" : " (" + finding.remarks() + ")"));
         }
+        lines.addAll(advice);
         return lines;
     }
 }

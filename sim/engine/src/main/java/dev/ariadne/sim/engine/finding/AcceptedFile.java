@@ -1,8 +1,10 @@
 package dev.ariadne.sim.engine.finding;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import dev.ariadne.sim.engine.run.Facts;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
@@ -16,16 +18,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Reads and writes the checked-in file of the findings that a team accepts. */
+/** Reads and writes the checked-in file of the findings that a team accepts. The package's note describes its formats. */
 public final class AcceptedFile {
     public static final String NAME = "ariadne-accepted.txt";
     public static final String FINDING = "finding";
@@ -38,11 +42,12 @@ public final class AcceptedFile {
 
     private static final String HEADER = """
             # The known problems of this project's tests under Ariadne. -Dsim.accept updates this file.
-            # Each line accepts one finding of a test. Any other finding still fails that test.
+            # Each entry accepts one finding of a test. Its facts let later versions of Ariadne migrate it.
             """;
 
-    /** Version 0.7.0 wrote these lines below the first line of the header. */
+    /** The other lines that earlier versions wrote. */
     private static final Set<String> OLD_HEADER = Set.of(
+            "# Each line accepts one finding of a test. Any other finding still fails that test.",
             "# flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.",
             "# finding: a known bug that a @SimTest finds. Any other finding still fails that test.",
             "# Version 0.7.0 wrote the entries above. One that accepts a wait also accepts a deadlock before that wait.");
@@ -59,6 +64,11 @@ public final class AcceptedFile {
     /** The entries with their comments. */
     private final Map<AcceptedFinding, String> entries = new TreeMap<>(Comparator.comparing(AcceptedFinding::toString));
 
+    private final Map<FindingId, Facts> facts = new HashMap<>();
+
+    /** A rewrite keeps the line ends of the file. */
+    private final String lineEnd;
+
     /** The lines that consist of a comment, apart from the header. */
     private final List<String> comments = new ArrayList<>();
 
@@ -69,28 +79,43 @@ public final class AcceptedFile {
      */
     public AcceptedFile(Path top) {
         Path file = top.resolve(NAME);
+        String contents = read(file);
+        lineEnd = contents.contains("\r\n") ? "\r\n" : "\n";
         // A merge can move the byte order mark of the first line to a later line.
-        List<String> lines = Splitter.onPattern("\\R\ufeff?").trimResults().splitToList(read(file));
+        List<String> lines = Splitter.onPattern("\\R\ufeff?").trimResults().splitToList(contents);
         for (int index = 0; index < lines.size(); index++) {
             String text = lines.get(index);
             Matcher line = LINE.matcher(text);
             Matcher old = OLD_LINE.matcher(text);
-            if (line.matches()) {
-                entries.put(AcceptedFinding.parse(line.group(1).replaceAll("\\s+", " ")), commentOf(line));
+            Optional<FactsLine> stored = FactsLine.parse(text);
+            if (stored.isPresent()) {
+                facts.put(stored.get().id(), stored.get().facts());
+            } else if (line.matches()) {
+                add(AcceptedFinding.parse(line.group(1).replaceAll("\\s+", " ")), commentIn(line));
             } else if (old.matches()) {
                 migrate(old);
             } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals) && !OLD_HEADER.contains(text)) {
                 comments.add(text);
             } else if (!text.isEmpty() && !text.startsWith("#")) {
-                throw new BadSettingException(file + ", line " + (index + 1) + ": '" + Abbreviation.middle(text, 80)
-                        + "' is not a valid entry. "
-                        + "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
-                        + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
+                throw new BadSettingException(
+                        file + ", line " + (index + 1) + ": '" + Abbreviation.middle(Secrets.mask(text), 80)
+                                + "' is not a valid entry. "
+                                + "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
+                                + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
             }
         }
     }
 
-    private static String commentOf(Matcher line) {
+    /** A merge can repeat an entry with another comment. */
+    private void add(AcceptedFinding entry, String comment) {
+        entries.merge(entry, comment, (one, other) -> join(List.of(one, other)));
+    }
+
+    private static String join(List<String> comments) {
+        return comments.stream().filter(each -> !each.isEmpty()).distinct().collect(Collectors.joining("; "));
+    }
+
+    private static String commentIn(Matcher line) {
         return Strings.nullToEmpty(line.group("comment"));
     }
 
@@ -103,7 +128,7 @@ public final class AcceptedFile {
             comments.add("# " + old.group());
         } else {
             FindingId any = FindingId.of(old.group(1), "").withAnyEvidence();
-            entries.put(new AcceptedFinding(old.group(2), any, Set.of(), null), commentOf(old));
+            add(new AcceptedFinding(old.group(2), any, Set.of(), null), commentIn(old));
         }
     }
 
@@ -144,13 +169,11 @@ public final class AcceptedFile {
     private String text() {
         StringBuilder text = new StringBuilder(HEADER);
         comments.forEach(comment -> text.append(comment).append('\n'));
-        append(entries, text);
-        return text.toString();
-    }
-
-    private static void append(Map<AcceptedFinding, String> entries, StringBuilder text) {
-        entries.forEach((entry, comment) ->
-                text.append(FINDING + " " + entry + (comment.isEmpty() ? "" : "  # " + comment) + "\n"));
+        entries.forEach((entry, comment) -> {
+            text.append(FINDING + " " + entry + (comment.isEmpty() ? "" : "  # " + comment) + "\n");
+            factsOf(entry.id()).ifPresent(own -> text.append(new FactsLine(entry.id(), own).text() + "\n"));
+        });
+        return text.toString().replace("\n", lineEnd);
     }
 
     /** Returns the accepted findings of all tests. */
@@ -158,27 +181,46 @@ public final class AcceptedFile {
         return List.copyOf(entries.keySet());
     }
 
-    /**
-     * Adds a finding, or widens its entry. The result keeps the comments and the qualifiers of that entry and of the imprecise entries that have covered
-     * the finding. It has the given comment only if there is no such entry.
-     */
-    public void addFinding(AcceptedFinding found, Set<AcceptedFinding> imprecise, String comment) {
-        AcceptedFinding merged = found;
-        Set<String> kept = new LinkedHashSet<>();
-        for (AcceptedFinding earlier : findings()) {
-            if (earlier.isFor(found) || imprecise.contains(earlier)) {
-                merged = merged.widenedBy(earlier);
-                kept.add(earlier.isFor(found) ? entries.remove(earlier) : entries.get(earlier));
-            }
-        }
-        if (kept.isEmpty()) {
-            kept.add(Abbreviation.middle(Secrets.mask(comment).replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
-        }
-        kept.remove("");
-        entries.put(merged, String.join("; ", kept));
+    String commentOf(AcceptedFinding entry) {
+        return entries.getOrDefault(entry, "");
     }
 
-    public void removeFindings(Set<AcceptedFinding> findings) {
+    /** Returns nothing if an earlier version has written the entries with this ID. */
+    Optional<Facts> factsOf(FindingId id) {
+        return Optional.ofNullable(facts.get(id));
+    }
+
+    /** Keeps any facts that the ID already has, so that the file changes only with its findings. */
+    void putFacts(FindingId id, Facts found) {
+        facts.putIfAbsent(id, found.masked());
+    }
+
+    /** Returns a text as one short line without secrets. */
+    static String asComment(String text) {
+        String line =
+                CharMatcher.whitespace().or(CharMatcher.javaIsoControl()).trimAndCollapseFrom(Secrets.mask(text), ' ');
+        // The abbreviation can split a surrogate pair, which has no encoding.
+        return Abbreviation.middle(line, COMMENT_LENGTH_MAX).replaceAll("\\p{Cs}", "?");
+    }
+
+    /**
+     * Adds a finding, or widens its entry. The result keeps the comments and the qualifiers of that entry and of the entries that it replaces. It has
+     * the given comment only if there is no such entry.
+     */
+    void addFinding(AcceptedFinding found, List<AcceptedFinding> replaced, String comment) {
+        AcceptedFinding merged = found;
+        List<String> kept = new ArrayList<>();
+        for (AcceptedFinding earlier : findings()) {
+            if (earlier.isFor(found) || replaced.contains(earlier)) {
+                merged = merged.widenedBy(earlier);
+                kept.add(commentOf(earlier));
+            }
+        }
+        entries.keySet().removeIf(found::isFor);
+        entries.put(merged, kept.isEmpty() ? asComment(comment) : join(kept));
+    }
+
+    void removeFindings(List<AcceptedFinding> findings) {
         findings.forEach(entries::remove);
     }
 }

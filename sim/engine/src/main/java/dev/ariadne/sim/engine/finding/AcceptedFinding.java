@@ -51,9 +51,18 @@ public record AcceptedFinding(
         return scope == null && !id.isWildcard();
     }
 
-    /** Returns whether this entry applies to a test. An entry without a scope applies to every test with its name. */
-    public boolean isOfTest(String name, String scopeOfTest) {
-        return test.equals(name) && (scope == null || scope.equals(scopeOfTest));
+    /** An entry without a scope applies to every test with its name. */
+    boolean isInScope(String scopeOfTest) {
+        return scope == null || scope.equals(scopeOfTest);
+    }
+
+    /** Returns whether this entry applies to a test. An asterisk in place of an existing test's method covers all methods of its class. */
+    boolean covers(String name) {
+        return test.equals(name) || (test.endsWith("#*") && name.startsWith(test.substring(0, test.length() - 1)));
+    }
+
+    boolean permits(boolean followsFault) {
+        return followsFault || !has(Qualifier.AFTER_FAULTS);
     }
 
     /** Returns whether this entry names a finding, exactly or with an asterisk. */

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.engine.finding;
 
-import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.SetMultimap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.engine.run.FailureKind;
@@ -9,14 +8,15 @@ import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.RunSpec;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Receives every result of a search, and keeps the list of its findings. */
@@ -28,8 +28,8 @@ public final class Findings {
 
     private final Map<FindingId, Finding> all = new LinkedHashMap<>();
 
-    /** The entries of the accepted file that have named each finding. */
-    private final SetMultimap<FindingId, AcceptedFinding> entries = LinkedHashMultimap.create();
+    /** The findings that an entry of the accepted file names. */
+    private final Set<FindingId> named = new HashSet<>();
 
     public Findings(Acceptance acceptance) {
         this.acceptance = acceptance;
@@ -66,7 +66,7 @@ public final class Findings {
             if (!seen.add(id)) {
                 continue;
             }
-            acceptance.entriesFor(occurrence).limit(1).forEach(entry -> entries.put(id, entry));
+            acceptance.entryFor(occurrence).ifPresent(entry -> named.add(id));
             boolean isFailure = !isAccepted && failure == null;
             Finding finding = all.get(id);
             if (finding == null || (finding.isAccepted && !isAccepted) || (finding.lacksOwnRun() && isFailure)) {
@@ -84,13 +84,16 @@ public final class Findings {
 
     private FindingId idOf(Occurrence occurrence) {
         FindingId id = occurrence.id();
+        Optional<AcceptedFinding> entry = acceptance.entryFor(occurrence);
+        if (entry.isPresent()) {
+            return entry.get().id().isWildcard() ? entry.get().id() : id;
+        }
         long variants = all.keySet().stream()
-                .filter(other -> other.place().equals(id.place()) && !entries.containsKey(other))
+                .filter(other -> other.place().equals(id.place()) && !named.contains(other))
                 .count();
-        boolean isExact = occurrence.failure().where() instanceof Alarm alarm && alarm.isIdentified();
-        return acceptance.hasEntryFor(occurrence) || isExact || all.containsKey(id) || variants < VARIANTS_MAX
-                ? acceptance.idOf(occurrence)
-                : id.withAnyEvidence();
+        boolean isExact =
+                id.hasOrigins() || (occurrence.failure().where() instanceof Alarm alarm && alarm.isIdentified());
+        return isExact || all.containsKey(id) || variants < VARIANTS_MAX ? id : id.withAnyEvidence();
     }
 
     /** Returns the findings, the most serious first, and otherwise in the order of their first runs. */
@@ -116,22 +119,55 @@ public final class Findings {
 
     /** Saves the findings that {@code -Dsim.accept} can accept, and returns the lines that the summary has about the file. */
     public List<String> saveAccepted() {
-        return acceptance.save(
+        return acceptance.entries.save(
                 accepted().stream()
-                        .filter(finding -> !finding.id.isWildcard() && !isUnsaved(finding))
+                        .filter(finding -> !finding.id.isWildcard() && !hasTooManyVariants(finding))
+                        .map(this::shown)
                         .toList(),
-                entries);
+                shown());
     }
 
-    /** Returns whether {@code -Dsim.accept} omits a finding, because its check has too many different messages. */
+    private ShownFinding shown(Finding finding) {
+        boolean followsFault = finding.alwaysFollowsFault();
+        return new ShownFinding(acceptance.test, finding.id, followsFault, followsFault, finding.first.summary());
+    }
+
+    private List<ShownFinding> shown() {
+        return all.values().stream().map(this::shown).toList();
+    }
+
+    /** Returns whether {@code -Dsim.accept} omits a finding that the runs have continued past. */
     public boolean isUnsaved(Finding finding) {
-        return finding.isAccepted
-                && (finding.id.isWildcard() || !entries.containsKey(finding.id))
+        return finding.isAccepted && (hasTooManyVariants(finding) || isRejectedByMigration(finding));
+    }
+
+    private boolean hasTooManyVariants(Finding finding) {
+        return (finding.id.isWildcard() || !named.contains(finding.id))
                 && missingWildcards().anyMatch(wildcard -> wildcard.id.equals(finding.id.withAnyEvidence()));
     }
 
+    /** Returns the findings that only a wildcard could accept. Such an entry would also cover new bugs. */
     private Stream<Finding> missingWildcards() {
-        return accepted().stream().filter(acceptance::needsWildcard);
+        return accepted().stream()
+                .filter(finding -> finding.id.isWildcard()
+                        && !acceptance.entries.isListed(acceptance.test, finding.id, finding.alwaysFollowsFault()));
+    }
+
+    private boolean isRejectedByMigration(Finding accepted) {
+        return !hasTooManyVariants(accepted) && !acceptance.entries.accepts(shown(accepted), shown());
+    }
+
+    /** Returns the lines that recommend a migration, or none if no failure may have an outdated entry. */
+    public List<String> migrationAdvice() {
+        List<ShownFinding> shown = shown();
+        List<FindingId> failures = failing().stream()
+                .filter(finding -> Acceptance.isPossible(finding.first)
+                        && acceptance.entries.needsMigration(shown(finding), shown))
+                .map(finding -> finding.id)
+                .toList();
+        return failures.isEmpty()
+                ? List.of()
+                : AcceptedEntries.recommendMigration(failures, acceptance.migrationCommand());
     }
 
     /**
@@ -140,7 +176,10 @@ public final class Findings {
      * @param hasCompleteRun whether any run {@linkplain Acceptance#isComplete is complete}
      */
     public Optional<String> objection(boolean hasCompleteRun) {
-        List<String> unsaved = describeUnsaved();
+        List<String> unsaved = new ArrayList<>(describeUnsaved());
+        accepted().stream()
+                .filter(this::isRejectedByMigration)
+                .forEach(finding -> unsaved.add(acceptance.entries.explainRejection(shown(finding), shown())));
         return !unsaved.isEmpty()
                 ? Optional.of(String.join("\n", unsaved))
                 : accepted().stream()
@@ -156,15 +195,26 @@ public final class Findings {
         return missingWildcards()
                 .map(finding -> "-Dsim.accept cannot accept \"" + FailureKind.headline(finding.first.failure())
                         + "\", because its message varies too much. Remove the varying words from the message, or write '"
-                        + acceptance.lineFor(finding) + "' in " + AcceptedFile.NAME
+                        + AcceptedFile.FINDING + " " + acceptance.entries.newEntryFor(shown(finding)) + "' in "
+                        + AcceptedFile.NAME
                         + ". That line covers any message of this check, even that of a new bug.")
                 .toList();
     }
 
     /** Returns the accepted findings that no run has shown. */
     public Set<FindingId> stale() {
-        return Sets.difference(
-                acceptance.entries(),
-                entries.values().stream().map(AcceptedFinding::id).collect(Collectors.toSet()));
+        return acceptance
+                .entries
+                .staleOf(acceptance.test, shown())
+                .map(AcceptedFinding::id)
+                .collect(ImmutableSet.toImmutableSet());
+    }
+
+    /** Returns whether an earlier version has written the entry with an ID. That version may have reported the bug at another place. */
+    public boolean hasOldEntry(FindingId id) {
+        return acceptance
+                .entries
+                .ofTest(acceptance.test)
+                .anyMatch(entry -> entry.id().equals(id) && acceptance.entries.isOld(entry));
     }
 }

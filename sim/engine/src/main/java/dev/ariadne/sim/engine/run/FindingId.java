@@ -25,14 +25,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a finding across seeds, jobs and edits. Users keep these IDs in their repositories, so the hashes must not change between versions.
- *
- * @param place a hash of the failed check and of its statement, which does not depend on the statement's line number
- * @param evidence a hash of the {@link Evidence}, or an asterisk for any evidence
+ * Identifies a finding across seeds, jobs and edits, by two hashes of its {@link Facts}. Users keep these IDs in their repositories, so a change of
+ * the facts needs a migration of their entries.
  */
-public record FindingId(String place, String evidence) implements Serializable {
+public final class FindingId implements Serializable {
+    private static final long serialVersionUID = 1;
+
     public static final Pattern FORMAT = Pattern.compile("[0-9a-f]{6}-(?:[0-9a-f]{4}|\\*)");
 
     /** An alarm without a stack is located by this many words of its message. */
@@ -40,6 +41,18 @@ public record FindingId(String place, String evidence) implements Serializable {
 
     /** A method with at most this many lines makes an assertion on behalf of its callers, which may each show another bug. */
     private static final int HELPER_LINES_MAX = 6;
+
+    private final String place;
+    private final String evidence;
+
+    /** The facts may contain secrets, so they never leave this JVM with the ID. */
+    private final transient @Nullable Facts facts;
+
+    private FindingId(String place, String evidence, @Nullable Facts facts) {
+        this.place = place;
+        this.evidence = evidence;
+        this.facts = facts;
+    }
 
     /** The first sentence of this assertion names the anomaly, such as a stale read. The wording of its explanation differs between the runs of one bug. */
     private static boolean isOfLinearizability(Throwable thrown) {
@@ -50,7 +63,7 @@ public record FindingId(String place, String evidence) implements Serializable {
 
     /** Returns the ID of a finding that belongs to no statement of a test. The subject takes the place of that statement. */
     public static FindingId of(String subject, String evidence) {
-        return new FindingId(hash(subject, 6), hash(evidence, 4));
+        return new FindingId(hash(subject, 6), hash(evidence, 4), new Facts(subject, "", evidence, List.of(), ""));
     }
 
     public static FindingId of(SeedFailure failure) {
@@ -77,7 +90,23 @@ public record FindingId(String place, String evidence) implements Serializable {
         String evidence = isOfLinearizability(thrown)
                 ? Wording.ofFirstSentence(String.valueOf(thrown.getMessage()))
                 : Evidence.identify(thrown, wording);
-        return new FindingId(hash(kind.title() + " " + place, 6), hash(evidence, 4));
+        Facts facts = new Facts(kind.title(), place, evidence, originsOf(thrown), messageOf(failure));
+        return new FindingId(hash(kind.title() + " " + place, 6), hash(facts.wholeEvidence(), 4), facts);
+    }
+
+    private static List<String> originsOf(Throwable thrown) {
+        return thrown instanceof Alarm alarm
+                ? alarm.origins().stream()
+                        .map(lines -> lines.stream().map(FindingId::statementAt).collect(Collectors.joining(" from ")))
+                        .distinct()
+                        .sorted()
+                        .toList()
+                : List.of();
+    }
+
+    private static String messageOf(SeedFailure failure) {
+        Throwable root = Wording.rootOf(FailureKind.firstOfGroup(failure.where()));
+        return failure.violation().detail() + "\n" + failure.where().getMessage() + "\n" + root.getMessage();
     }
 
     /** Returns nothing for a plan that names no finding, such as one that was written by hand. */
@@ -87,7 +116,7 @@ public record FindingId(String place, String evidence) implements Serializable {
 
     public static Optional<FindingId> parse(String text) {
         return FORMAT.matcher(text).matches()
-                ? Optional.of(new FindingId(text.substring(0, 6), text.substring(7)))
+                ? Optional.of(new FindingId(text.substring(0, 6), text.substring(7), null))
                 : Optional.empty();
     }
 
@@ -131,12 +160,42 @@ public record FindingId(String place, String evidence) implements Serializable {
                 .substring(0, digits);
     }
 
+    /** Returns the hash of the failed check and of its statement, which does not depend on the statement's line number. */
+    public String place() {
+        return place;
+    }
+
+    /** Returns the hash of the {@link Evidence}, or an asterisk for any evidence. */
+    public String evidence() {
+        return evidence;
+    }
+
+    /** Returns nothing unless this JVM has computed the ID. */
+    public Optional<Facts> facts() {
+        return Optional.ofNullable(facts);
+    }
+
+    /** Returns whether the facts name the code that has opened a leaked resource. */
+    public boolean hasOrigins() {
+        return facts != null && !facts.origins().isEmpty();
+    }
+
     public FindingId withAnyEvidence() {
-        return new FindingId(place, "*");
+        return new FindingId(place, "*", null);
     }
 
     public boolean isWildcard() {
         return equals(withAnyEvidence());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FindingId id && place.equals(id.place) && evidence.equals(id.evidence);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(place, evidence);
     }
 
     @Override

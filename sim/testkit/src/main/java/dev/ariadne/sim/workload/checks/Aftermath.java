@@ -1,10 +1,12 @@
 package dev.ariadne.sim.workload.checks;
 
+import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.DeadThreads;
 import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Resources;
+import dev.ariadne.sim.check.Resources.Handle;
 import dev.ariadne.sim.check.Usage;
 import dev.ariadne.sim.check.Wording;
 import dev.ariadne.sim.machine.Machine;
@@ -17,6 +19,7 @@ import dev.ariadne.sim.workload.load.Reference;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,10 @@ public final class Aftermath implements LoadCheck {
     private final LongSupplier operations;
     private final Map<String, History> collections = new LinkedHashMap<>();
     private final Leftovers leftovers;
+
+    /** The code that has opened many of the sockets or threads of each leftover. */
+    private final Map<Usage, List<List<StackTraceElement>>> origins = new LinkedHashMap<>();
+
     private long nextSample;
 
     /** Only a test with a workload has a reference run. */
@@ -166,9 +173,10 @@ public final class Aftermath implements LoadCheck {
             measure();
         } else {
             for (Machine machine : harness.machines()) {
-                candidates(machine)
-                        .filter(this::isSurplus)
-                        .forEach(usage -> leftovers.add(machine, usage, surplusMin(usage)));
+                candidates(machine).filter(this::isSurplus).forEach(usage -> {
+                    leftovers.add(machine, usage, surplusMin(usage));
+                    origins.put(usage, Resources.originsOf(machine, usage, SURPLUS_MIN));
+                });
             }
         }
     }
@@ -177,23 +185,44 @@ public final class Aftermath implements LoadCheck {
     void compareFiles(Machine machine) {
         Reference reference = harness.reference();
         String files = "machine" + machine.id() + ".open-files";
-        Map<String, List<String>> byKind = Resources.filesByKind(machine);
+        Map<String, List<Handle>> byKind = Resources.filesByKind(machine);
         int open = byKind.values().stream().mapToInt(List::size).sum();
         if (reference.isBeingMeasured()) {
             reference.put(files, open);
-            byKind.forEach((kind, paths) -> reference.put(files + kind, paths.size()));
+            byKind.forEach((kind, handles) -> {
+                reference.put(files + kind, handles.size());
+                Resources.byOrigin(handles).forEach(group -> reference.put(keyOf(files + kind, group), group.size()));
+            });
         } else if (open > reference.get(files).orElse(open)) {
-            List<String> leaked = byKind.entrySet().stream()
-                    .filter(kind -> kind.getValue().size()
-                            > reference.get(files + kind.getKey()).orElse(0))
-                    .flatMap(kind -> kind.getValue().stream())
-                    .toList();
-            String detail = machine.name() + " has " + open + " open files when it is idle, but "
-                    + reference.get(files).orElseThrow() + " without faults. It has not closed "
-                    + Resources.list(leaked) + ".";
-            harness.alarms()
-                    .raise(GenericCheck.LEAK, Resources.evidenceOf(leaked).attachTo(new Alarm(detail)));
+            List<Handle> leaked = new ArrayList<>();
+            byKind.forEach((kind, handles) -> leaked.addAll(surplusOf(files + kind, handles)));
+            for (List<Handle> group : Resources.byOrigin(leaked)) {
+                String detail = machine.name() + " has " + open + " open files when it is idle, but "
+                        + reference.get(files).orElseThrow() + " without faults. It has not closed "
+                        + Resources.list(Lists.transform(group, Handle::name)) + ".";
+                harness.alarms().raise(GenericCheck.LEAK, Resources.leakOf(group, detail));
+            }
         }
+    }
+
+    private static String keyOf(String kind, List<Handle> group) {
+        return kind + "-"
+                + Integer.toHexString(
+                        Resources.describe(List.of(group.get(0).origin())).hashCode());
+    }
+
+    /** If a kind of file is open too often, returns its handles without those of the code that has as many open files without faults. */
+    private List<Handle> surplusOf(String kind, List<Handle> handles) {
+        Reference reference = harness.reference();
+        if (handles.size() <= reference.get(kind).orElse(0)) {
+            return List.of();
+        }
+        List<Handle> surplus = Resources.byOrigin(handles).stream()
+                .filter(group ->
+                        group.size() > reference.get(keyOf(kind, group)).orElse(0))
+                .flatMap(List::stream)
+                .toList();
+        return surplus.isEmpty() ? handles : surplus; // a saved plan can have the measurements of other code
     }
 
     /**
@@ -294,9 +323,13 @@ public final class Aftermath implements LoadCheck {
         harness.alarms().raise(check, alarmOf(usage, comparison));
     }
 
-    private static Alarm alarmOf(Usage usage, String comparison) {
-        Alarm alarm =
-                new Alarm(usage.text() + comparison, usage.stack().toArray(StackTraceElement[]::new), usage.cause());
+    private Alarm alarmOf(Usage usage, String comparison) {
+        List<List<StackTraceElement>> opened = origins.getOrDefault(usage, List.of());
+        Alarm alarm = new Alarm(
+                        usage.text() + comparison + Resources.describe(opened),
+                        usage.stack().toArray(StackTraceElement[]::new),
+                        usage.cause())
+                .openedAt(opened);
         if (usage.cause() == null) {
             alarm = alarm.identifiedBy(usage.kind() + " " + usage.name());
         }
