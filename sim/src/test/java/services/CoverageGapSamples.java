@@ -107,19 +107,4 @@ class CoverageGapSamples {
                 .threads(1);
         sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(2)));
     }
-
-    public static final class LateWriter {
-        public static void main(String[] arguments) throws Exception {
-            System.out.println("ready");
-            Thread.sleep(100);
-            Files.writeString(Path.of("log"), "entry");
-            Thread.sleep(Long.MAX_VALUE);
-        }
-    }
-
-    @SimTest(seeds = 3)
-    void late_files(Sim sim) {
-        sim.server("writer", LateWriter.class).readyOnLog("ready");
-        sim.run(Faults.usual().without(FaultKind.DISK_FULL).during(Duration.ofSeconds(2)));
-    }
 }

@@ -1,12 +1,8 @@
 package services;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import searching.Launches;
 
@@ -48,25 +44,5 @@ class CoverageGapsTest {
                 .contains("Cache keeps its field ids when store restarts", "- store maps a file")
                 .containsPattern("never expired: 7 s at \\S+, 8 s at \\S+\n")
                 .doesNotContain("Size keeps");
-    }
-
-    @Test
-    void console_and_summary_name_the_disk_faults_that_the_usual_faults_have_omitted() throws IOException {
-        assertThat(consoleAndSummary("late_files"))
-                .allSatisfy(text -> assertThat(text)
-                        .containsPattern("- writer writes files.*WRITE_FAILURE")
-                        .doesNotContain("DISK_FULL"));
-    }
-
-    private List<String> consoleAndSummary(String method) throws IOException {
-        ByteArrayOutputStream console = new ByteArrayOutputStream();
-        PrintStream original = System.out;
-        System.setOut(new PrintStream(console, true, UTF_8));
-        try {
-            assertThat(samples.failures(method)).isEmpty();
-        } finally {
-            System.setOut(original);
-        }
-        return List.of(console.toString(UTF_8), samples.summary(method));
     }
 }

@@ -125,6 +125,12 @@ final class DiskClock {
         return cursor.now();
     }
 
+    void openedForWriting() {
+        if (cursor != null) {
+            faults.openedForWriting();
+        }
+    }
+
     /** Returns whether a fault of the given kind may affect a call. */
     boolean mayMeet(Kind kind, DiskCall call, long start) {
         return find(kind, call, start) != null;

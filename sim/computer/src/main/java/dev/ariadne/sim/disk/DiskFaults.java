@@ -22,6 +22,9 @@ public final class DiskFaults {
     /** A time that is later than the end of any run, but small enough that arithmetic on it does not overflow. */
     private static final long FOREVER = 1L << 60;
 
+    /** The metadata calls that give a file a name. */
+    private static final Set<String> FILE_CHANGES = Set.of("create", "link", "rename", "symlink");
+
     private final World world;
     private final List<TimedDiskFault> windows = new ArrayList<>();
     private final List<Aim> aims = new ArrayList<>();
@@ -36,6 +39,7 @@ public final class DiskFaults {
 
     private final Set<String> operations = new LinkedHashSet<>();
     private long errors;
+    private boolean hasWritten;
 
     DiskFaults(World world) {
         this.world = world;
@@ -138,6 +142,12 @@ public final class DiskFaults {
     @SuppressWarnings("EnumOrdinal")
     public long calls(DiskCall call) {
         return calls[call.ordinal()];
+    }
+
+    /** Returns whether a process has created, renamed or written a file, or has opened one for writing. The test's own writes do not count. */
+    @Internal
+    public boolean hasWritten() {
+        return hasWritten;
     }
 
     /** Returns the number of calls so far that a fault has made fail, or has given a short or wrong result. */
@@ -264,6 +274,11 @@ public final class DiskFaults {
         }
     }
 
+    /** Records an open for writing, which is the only call of a process that writes through a memory mapping. */
+    void openedForWriting() {
+        hasWritten = true;
+    }
+
     /** Notifies the triggers that wait for this call. */
     @SuppressWarnings("EnumOrdinal")
     void hit(DiskCall call, String operation, long start, long end) {
@@ -271,6 +286,7 @@ public final class DiskFaults {
             operations.add(operation);
         }
         calls[call.ordinal()]++;
+        hasWritten |= call == DiskCall.WRITE || FILE_CHANGES.contains(operation);
         for (int i = 0; i < aims.size(); i++) {
             Aim aim = aims.get(i);
             if (aim.calls.test(call, operation) && start >= aim.from && --aim.left == 0) {

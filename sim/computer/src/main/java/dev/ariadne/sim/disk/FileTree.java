@@ -102,6 +102,9 @@ public final class FileTree {
         long start = calls.begin("open", path);
         long end = calls.clock.end(DiskCall.META, start, 0);
         boolean isNew = asked.contains(Opening.NEW);
+        if (isNew || asked.contains(Opening.CREATE) || asked.contains(Opening.WRITE)) {
+            calls.clock.openedForWriting();
+        }
         Place place = find(path, !isNew && !asked.contains(Opening.NO_FOLLOW));
         Node node = place.node();
         if (node == null && (isNew || asked.contains(Opening.CREATE))) {

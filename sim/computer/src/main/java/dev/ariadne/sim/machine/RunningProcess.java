@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.socket.Repetitions;
@@ -121,11 +120,6 @@ public final class RunningProcess {
 
     public SocketUsage sockets() {
         return process.sockets.usage();
-    }
-
-    /** Returns the number of writes to a machine's disk by all its processes. */
-    public static long diskWritesOf(Machine machine) {
-        return machine.process().disk().faults().calls(DiskCall.WRITE);
     }
 
     /** Returns the path of each open file. */

@@ -49,6 +49,8 @@ final class Participants {
     private static final int STANDARD_STREAMS = 3;
 
     final BootOrder bootOrder = new BootOrder();
+    /** The databases and brokers that are not in the boot order. */
+    final List<Machine> dependencies = new ArrayList<>();
 
     private final Sim sim;
     private final List<Machine> unstartedServers = new ArrayList<>();
@@ -264,10 +266,8 @@ final class Participants {
             sim.simulator.schedule.dense().ifPresent(this::awaitDenseRounds);
         }
         if (window != null) {
-            OmittedDiskFaults omitted = new OmittedDiskFaults(requested, faults, servers());
             FaultWindow open = window;
             sim.simulator.meter.measureWindow(() -> runUnderFaults(open, isActive));
-            omitted.report(sim.simulator.alarms.remarks::add);
             awaitReady();
         } else if (hasWorkloads) {
             sim.runFor(hasRaced ? Duration.ZERO : LOAD_WITHOUT_FAULTS);
@@ -320,7 +320,25 @@ final class Participants {
                 .toList();
     }
 
-    /** Chooses the usual faults for the parts that the test uses. The files of a database do not count, because it is not under test. */
+    /** Returns whether a server or an event-driven program has written a file. A database does not count, because it is not under test. */
+    boolean hasWrittenFiles() {
+        for (SimProcess process : sim.supervisor().processes()) {
+            if (process.disk().faults().hasWritten()
+                    && !sim.supervisor().isSpared(process.id())
+                    && !isDependency(process.id())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isDependency(int id) {
+        return sim.simulator.added.stream()
+                .anyMatch(machine ->
+                        machine.id() == id && (bootOrder.isInfrastructure(machine) || dependencies.contains(machine)));
+    }
+
+    /** Chooses the usual faults for the parts that the test has used so far. */
     private Faults resolve(Faults faults) {
         List<SimProcess> programs = sim.supervisor().processes().stream()
                 .filter(process -> sim.simulator.added.stream().noneMatch(machine -> machine.id() == process.id()))
@@ -330,6 +348,7 @@ final class Participants {
                 .filter(process -> !sim.supervisor().isSpared(process.id()))
                 .toList();
         boolean usesDisk = workloads.hasEmbedded()
+                || hasWrittenFiles()
                 || exposed.stream()
                         .anyMatch(process -> Stream.of(DiskCall.values())
                                 .anyMatch(call -> process.disk().faults().calls(call) > 0))

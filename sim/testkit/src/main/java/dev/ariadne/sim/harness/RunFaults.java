@@ -20,10 +20,12 @@ import dev.ariadne.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Takes the faults of a run from its seed, its plan or the sweep, and records them in the plan that replays the run. */
 final class RunFaults {
@@ -134,7 +136,7 @@ final class RunFaults {
         healed = false;
         sim.simulator.schedule().restart();
         FaultWindow window = newWindow(faults, clients, false);
-        chooseLoad(window.space(false));
+        chooseLoad(window.space());
         if (avoidsRestarts) {
             window.avoidRestarts();
         }
@@ -182,8 +184,10 @@ final class RunFaults {
                 faults,
                 sim.simulator.added,
                 clients,
+                isStartup,
                 fault -> addToPlan(List.of(fault)));
-        sim.nemesis().history().add(new FaultHistory.Window(sim.world().now(), window.space(isStartup)));
+        sim.nemesis().history().add(new FaultHistory.Window(sim.world().now(), window.space()));
+        window.watchFiles(sim.simulator.participants::hasWrittenFiles);
         sim.simulator.schedule().steps().openWindow(window.watchedMachines());
         Runnable renewal = ParallelRuns.timeLimitRenewal();
         sim.nemesis().history().listen(begun -> {
@@ -200,10 +204,16 @@ final class RunFaults {
                 .filter(line -> !begun || FaultWindow.isDeploymentLine(line))
                 .toList());
         List<FaultHistory.Window> all = sim.nemesis().history().windows();
-        FaultHistory.Window opened = all.get(all.size() - 1);
         if (!(spec.branch() instanceof Branch.Swept swept)) {
             return false;
         }
+        // The sweep has seen a file that this run has yet to write.
+        if (Stream.concat(Stream.of(swept.script()), swept.script().series().stream())
+                .anyMatch(script -> script.window() == all.size() - 1
+                        && script.space().equals(Optional.of(window.spaceWithFiles())))) {
+            window.addFileKinds();
+        }
+        FaultHistory.Window opened = all.get(all.size() - 1);
         List<Script.Line> lines = swept.script().linesFor(all.size() - 1, opened);
         lines.forEach(line -> window.inject(line.kind(), line.in(opened)));
         for (Script series : swept.script().series()) {

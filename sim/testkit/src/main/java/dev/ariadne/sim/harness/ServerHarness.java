@@ -65,6 +65,11 @@ public final class ServerHarness {
         simulator.participants.bootOrder.add(machine, finishBoot);
     }
 
+    /** Declares a database or a broker that boots in simulated time. Its files do not add disk faults to the usual faults. */
+    public void addDependency(Machine machine) {
+        simulator.participants.dependencies.add(machine);
+    }
+
     /** Keeps the seed from delaying a machine's first bind. */
     public void startPromptly(Machine machine) {
         simulator.schedule.sitesOf(machine.id()).startPromptly();

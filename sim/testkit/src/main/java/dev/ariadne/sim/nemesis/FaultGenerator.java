@@ -15,12 +15,21 @@ import org.jspecify.annotations.Nullable;
 final class FaultGenerator {
     private static final long STARTUP_DOWN_MAX_NANOS = 1_000_000_000;
 
-    private final Faults faults;
+    private Faults faults;
     private final FaultScope scope;
 
     FaultGenerator(Faults faults, FaultScope scope) {
         this.faults = faults;
         this.scope = scope;
+    }
+
+    /** Replaces the faults with others that differ only in further kinds. */
+    void widen(Faults more) {
+        faults = more;
+    }
+
+    boolean canOccur(FaultKind kind) {
+        return obstacle(kind) == null;
     }
 
     /** @throws IllegalArgumentException if a requested fault cannot occur */

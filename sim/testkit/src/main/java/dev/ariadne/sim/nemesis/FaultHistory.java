@@ -41,6 +41,12 @@ public final class FaultHistory {
         windows.add(window);
     }
 
+    /** Gives the latest window further kinds of faults. */
+    void widenLastWindow(FaultSpace space) {
+        windows.set(
+                windows.size() - 1, new Window(windows.get(windows.size() - 1).from(), space));
+    }
+
     void add(Begun fault) {
         begun.add(fault);
         listeners.forEach(listener -> listener.accept(fault));

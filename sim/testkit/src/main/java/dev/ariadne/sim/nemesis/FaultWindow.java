@@ -52,7 +52,9 @@ public final class FaultWindow {
     private final Supervisor supervisor;
     private final Nemesis nemesis;
     private final StepNemesis atSteps;
-    private final Faults faults;
+    private Faults faults;
+    private final boolean isStartup;
+    private BooleanSupplier hasFiles = () -> false;
     private final FaultScope scope;
     private final FaultGenerator generator;
     private final Consumer<TimedFault> onBegin;
@@ -71,6 +73,8 @@ public final class FaultWindow {
     private @Nullable ClientPauses clientPauses;
     private @Nullable StatementResets statementResets;
     private boolean isExtended;
+    /** Whether the rotation has a random subset of the kinds. */
+    private boolean isSwarm;
 
     /** The time at which the outages so far end, and the time at which the system should have recovered from them. Both need an overrun. */
     private long outagesEnd;
@@ -87,6 +91,7 @@ public final class FaultWindow {
      *
      * @param machines all machines of the run
      * @param clients the machines whose client code runs in this window
+     * @param isStartup whether the window covers the first start of the servers
      * @param onBegin receives each fault when it begins
      * @throws IllegalArgumentException if a kind cannot occur
      */
@@ -97,7 +102,9 @@ public final class FaultWindow {
             Faults faults,
             List<Machine> machines,
             List<Machine> clients,
+            boolean isStartup,
             Consumer<TimedFault> onBegin) {
+        this.isStartup = isStartup;
         this.world = world;
         this.supervisor = supervisor;
         this.nemesis = nemesis;
@@ -164,19 +171,47 @@ public final class FaultWindow {
         return faults.forDatagrams(degradesLinks);
     }
 
-    /** Returns the kinds that {@link #resolve} has omitted, because the test did not seem to use files. */
-    public static List<FaultKind> omittedDiskKinds(Faults requested, Faults resolved) {
-        return requested.resolved(/* usesNetwork= */ false, /* usesDisk= */ true).kinds().stream()
-                .filter(kind -> !resolved.kinds().contains(kind))
-                .toList();
-    }
-
     /** Returns whether a plan line waits for a rollout or for an event of a starting server. Only a window can inject such a line. */
     public static boolean isDeploymentLine(TimedFault line) {
         return line.fault() instanceof Fault.Deploy || line.fault() instanceof Fault.AtStep;
     }
 
+    /** Adds the usual kinds for files once the condition holds. Call it after the window has been added to the history. */
+    public void watchFiles(BooleanSupplier condition) {
+        hasFiles = condition;
+    }
+
+    /** This check needs no event and no random number, so it does not affect a run without files. */
+    private void checkFiles() {
+        if (isOpen && !faults.equals(faults.withFiles()) && hasFiles.getAsBoolean()) {
+            addFileKinds();
+        }
+    }
+
+    /** Adds the kinds that {@link #resolve} has omitted because no server had written a file. */
+    public void addFileKinds() {
+        Faults before = faults;
+        faults = faults.withFiles();
+        generator.widen(faults);
+        faults.names().forEach(nemesis.counts()::request);
+        nemesis.history().widenLastWindow(space());
+        if (!rotation.isEmpty()) {
+            // A seed that has only a share of the other kinds gets the same share of the new ones.
+            double share = (double) rotation.size() / before.names().size();
+            Draws places = world.draws("faults.files", world.now());
+            for (FaultKind kind : faults.kinds()) {
+                if (!before.kinds().contains(kind)
+                        && generator.canOccur(kind)
+                        && (omittedKinds.isEmpty() || !FaultGenerator.endsProcess(kind))
+                        && (!isSwarm || places.chance(share))) {
+                    rotation.add(places.nextInt(rotation.size() + 1), kind.name());
+                }
+            }
+        }
+    }
+
     private void startupEvent(int node, int incarnation, String event, long nanos) {
+        checkFiles();
         if (startup != null) {
             startup.after(node, incarnation, event, world.now() >= generatesFrom)
                     .ifPresent(line -> world.schedule(nanos, () -> {
@@ -251,7 +286,16 @@ public final class FaultWindow {
     }
 
     /** Returns the faults that this window permits. */
-    public FaultSpace space(boolean isStartup) {
+    public FaultSpace space() {
+        return spaceOf(faults);
+    }
+
+    /** Returns the faults that this window permits once a server has written a file. */
+    public FaultSpace spaceWithFiles() {
+        return spaceOf(faults.withFiles());
+    }
+
+    private FaultSpace spaceOf(Faults permitted) {
         SortedMap<String, Integer> customMachines = new TreeMap<>();
         faults.custom().forEach((name, custom) -> {
             if (custom instanceof CustomFault.OfOneMachine own) {
@@ -260,7 +304,7 @@ public final class FaultWindow {
         });
         return new FaultSpace(
                 // The sweep sees only the steps of machines.
-                faults.names().stream()
+                permitted.names().stream()
                         .filter(name -> !(faults.custom().get(name) instanceof CustomFault.OfProgram))
                         .toList(),
                 faults.custom().keySet().stream()
@@ -388,7 +432,8 @@ public final class FaultWindow {
         kinds.removeAll(omittedKinds);
         List<String> allKinds = kinds.isEmpty() ? faults.names() : kinds;
         rotation.addAll(PartitionShapes.shuffled(allKinds, draws));
-        if (faults.isSwarm() || (!scope.programs().isEmpty() && draws.nextInt(3) > 0)) {
+        isSwarm = faults.isSwarm() || (!scope.programs().isEmpty() && draws.nextInt(3) > 0);
+        if (isSwarm) {
             rotation.subList(1 + draws.nextInt(rotation.size()), rotation.size())
                     .clear();
         }
@@ -478,6 +523,7 @@ public final class FaultWindow {
     }
 
     private boolean mayGenerate() {
+        checkFiles();
         return isOpen && world.now() <= endNanos && isActive.getAsBoolean();
     }
 
@@ -516,6 +562,7 @@ public final class FaultWindow {
 
     /** Ends all faults, and restarts the servers that are down. */
     public void close() {
+        checkFiles(); // the sweep takes its kinds from a run without faults
         isOpen = false;
         machines.forEach(machine -> Services.onStartupEvent(machine, null));
         nemesis.endFaults(scope.servers(), scope.clients());

@@ -45,6 +45,9 @@ public final class Faults {
     /** Whether the usual kinds, except those that are excluded, have yet to be added. */
     private boolean isUsual;
 
+    /** The usual faults once a server has written a file, if these faults lack their kinds. */
+    private @Nullable Faults withFiles;
+
     private List<FaultKind> excluded = List.of();
     private List<FaultKind> implied = List.of();
     private boolean isSwarm;
@@ -68,10 +71,10 @@ public final class Faults {
 
     /**
      * Returns the faults that a system meets in ordinary operation. Servers get {@code CRASH}. If the test has several machines, it also gets
-     * {@code STOP}, {@code PAUSE}, {@code PARTITION}, {@code RESET}, {@code LATE_DELIVERY} and {@code BLACK_HOLE}. If it has an embedded workload, or a
-     * Java server that keeps a file open, it also gets {@code POWER_LOSS}, {@code CRASH_IN_CALL}, {@code WRITE_FAILURE}, {@code SYNC_FAILURE} and
-     * {@code DISK_FULL}. An event-driven program counts as a machine, and has files if its boot uses the disk. A test that has only such programs gets
-     * {@code NETWORK} instead of {@code BLACK_HOLE}. Later releases may add kinds.
+     * {@code STOP}, {@code PAUSE}, {@code PARTITION}, {@code RESET}, {@code LATE_DELIVERY} and {@code BLACK_HOLE}. If it has an embedded workload, or as soon
+     * as one of its own servers has written a file, it also gets {@code POWER_LOSS}, {@code CRASH_IN_CALL}, {@code WRITE_FAILURE}, {@code SYNC_FAILURE}
+     * and {@code DISK_FULL}. An event-driven program counts as a machine. A test that has only such programs gets {@code NETWORK} instead of {@code
+     * BLACK_HOLE}. Later releases may add kinds.
      */
     public static Faults usual() {
         Faults faults = new Faults();
@@ -112,7 +115,15 @@ public final class Faults {
                 .map(KindInfo::kind)
                 .filter(kind -> !excluded.contains(kind))
                 .toArray(FaultKind[]::new);
-        return and(usual).with(copy -> copy.isUsual = false);
+        return and(usual).with(copy -> {
+            copy.isUsual = false;
+            copy.withFiles = usesDisk ? null : resolved(usesNetwork, /* usesDisk= */ true);
+        });
+    }
+
+    /** Returns the faults that replace these {@linkplain #resolved resolved} ones when a server writes its first file. */
+    Faults withFiles() {
+        return withFiles == null ? this : withFiles;
     }
 
     /** Adapts the usual kinds to programs that send datagrams. They have no connection to lose, and no TCP hides the network's faults from them. */
@@ -275,6 +286,7 @@ public final class Faults {
         copy.outageMax = outageMax;
         copy.interval = interval;
         copy.isUsual = isUsual;
+        copy.withFiles = withFiles;
         copy.excluded = excluded;
         copy.implied = implied;
         copy.isSwarm = isSwarm;

@@ -19,10 +19,12 @@ import dev.ariadne.sim.process.Program;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the options of {@link Faults} work for event-driven programs. */
@@ -37,6 +39,22 @@ class ProgramWindowTest {
                 : host.disk().create("a")) {
             file.write(0, ByteBuffer.allocate(1));
             file.sync();
+        }
+    }
+
+    private static void saveRegularly(Host host) {
+        Consumer<String> writer = host.<String, String>startActor(
+                "writer",
+                (jobs, results) -> {
+                    try {
+                        save(host);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                result -> {});
+        for (int i = 1; i < 50; i++) {
+            host.after(i * 20 * MILLI, () -> writer.accept("save"));
         }
     }
 
@@ -147,6 +165,24 @@ class ProgramWindowTest {
         assertThat(Simulator.of(Sim.play(withFile, 1, Budget.USUAL, new Trace()))
                         .faultCounts())
                 .containsOnlyKeys("CRASH", "POWER_LOSS", "CRASH_IN_CALL", "WRITE_FAILURE", "SYNC_FAILURE", "DISK_FULL");
+    }
+
+    @Test
+    void the_usual_faults_hit_the_disk_of_a_program_that_writes_only_after_its_boot() {
+        Simulation writesLater = sim -> {
+            sim.start(1, host -> {
+                saveRegularly(host);
+                return (from, bytes) -> {};
+            });
+            sim.run(Faults.usual()
+                    .without(FaultKind.WRITE_FAILURE, FaultKind.SYNC_FAILURE, FaultKind.DISK_FULL)
+                    .during(ofSeconds(1)));
+        };
+        assertThat(LongStream.rangeClosed(1, 5)
+                        .mapToObj(seed -> Simulator.of(Sim.play(writesLater, seed, Budget.USUAL, new Trace()))
+                                .faultCounts()))
+                .allSatisfy(counts -> assertThat(counts).containsOnlyKeys("CRASH", "POWER_LOSS", "CRASH_IN_CALL"))
+                .anySatisfy(counts -> assertThat(counts.get("CRASH_IN_CALL")).isPositive());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.containers;
 
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.server.ServerProgram;
@@ -56,6 +57,7 @@ final class RabbitMqImage {
         environment.putAll(configuration.variables("RABBITMQ_(?!NODENAME|USE_LONGNAME|ERLANG_COOKIE).*"));
         Machine machine = sim.server(host, Linux.program(program.path().toString()))
                 .readyOnLog(Pattern.compile("Server startup complete|completed with \\d+ plugins"));
+        ServerHarness.of(sim).addDependency(machine);
         environment.forEach(machine::environment);
         machine.write("/var/lib/rabbitmq/.keep", "");
         machine.write("/etc/rabbitmq/conf.d/10-defaults.conf", "loopback_users.guest = false\nlog.console = true\n");

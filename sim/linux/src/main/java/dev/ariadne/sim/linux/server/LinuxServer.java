@@ -98,6 +98,7 @@ public final class LinuxServer extends BootListener {
         this.original = original;
         machine = sim.server(name, program.program, program.arguments.toArray(String[]::new))
                 .readyOnLog(program.readyLine);
+        ServerHarness.of(sim).addDependency(machine);
         ServerHarness.of(sim).atEnd(listenTo(sim.world().trace(), machine.id()));
         ServerHarness.of(sim).atEnd(() -> {
             isClosed = true;

@@ -80,6 +80,7 @@ public final class MongoDb {
                 .map(host -> sim.server(host, Linux.program(MONGOD.path().toString()), arguments.toArray(String[]::new))
                         .readyOnLog("Waiting for connections"))
                 .toList();
+        machines.forEach(ServerHarness.of(sim)::addDependency);
         machines.forEach(machine -> sim.world().trace().decode(machine.id(), PORT, CommandDecoder::new));
         client = new CommandClient(new Console(sim, hosts.get(0) + "-console"));
         setting("wiredTigerCacheSizeGB", 0.25);

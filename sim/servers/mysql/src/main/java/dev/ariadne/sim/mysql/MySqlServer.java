@@ -1,6 +1,7 @@
 package dev.ariadne.sim.mysql;
 
 import dev.ariadne.sim.effects.DataStore;
+import dev.ariadne.sim.harness.ServerHarness;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.server.Console;
@@ -40,6 +41,7 @@ public final class MySqlServer {
                         Stream.concat(Stream.of("--defaults-file=" + SETTINGS_FILE), Stream.of(arguments))
                                 .toArray(String[]::new))
                 .readyOnLog("ready for connections");
+        ServerHarness.of(sim).addDependency(machine);
         data.installOn(machine);
 
         console = new Console(sim, name + "-console");
