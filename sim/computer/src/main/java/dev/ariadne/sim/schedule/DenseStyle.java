@@ -9,7 +9,9 @@ public enum DenseStyle {
     HOLDS,
 
     /** Threads are stalled until timers have fired. That is a fault, so operations may fail, but they must end, and the system must recover. */
-    STALLS;
+    STALLS,
+    /** No thread is delayed, so the rounds have their highest pace. */
+    PLAIN;
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
@@ -21,6 +23,6 @@ public enum DenseStyle {
                 .filter(style -> style.label().equals(label))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "The knob dense-run must be holds or stalls, but is '" + label + "'."));
+                        "The knob dense-run must be holds, stalls or plain, but is '" + label + "'."));
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.harness;
 
 import com.google.common.math.LongMath;
 import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.FaultHistory;
@@ -137,6 +138,21 @@ record WorkloadHarness(Sim sim) implements Harness {
     @Override
     public boolean requestsLightLoad() {
         return sim.simulator.faults.hasLightLoad;
+    }
+
+    @Override
+    public boolean pausesRounds() {
+        return sim.simulator.spec.pausesRounds();
+    }
+
+    @Override
+    public boolean tolerateFailure() {
+        boolean isTolerated =
+                sim.simulator.spec.toleratesFailures() && alarms().settings.isOn(GenericCheck.FAILURE_WITHOUT_FAULT);
+        if (isTolerated) {
+            sim.simulator.faults.saveKnob(Knob.TOLERATED_FAILURES, "true");
+        }
+        return isTolerated;
     }
 
     @Override

@@ -24,7 +24,14 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 public enum Knob {
     // The kind of a run. Only RunSpec reads these knobs, and gives them to a run.
 
-    DENSE_RUN("dense-run", "Makes the run a [dense run](races.md#dense-runs). The value is `holds` or `stalls`."),
+    DENSE_RUN(
+            "dense-run",
+            "Makes the run a [dense run](races.md#dense-runs). The value is `holds`, `stalls` or `plain`."),
+    PAUSED_ROUNDS("paused-rounds", FALSE, "The rounds of a dense run have the pauses of the workload's usual pace."),
+    TOLERATED_FAILURES(
+            "tolerated-failures",
+            FALSE,
+            "The pace of a dense run may explain a failed operation. Further runs decide whether it does."),
     RANDOM_ROUNDS(
             "random-rounds",
             "The seed generates the thread switches of this many first rounds of a dense run, even if `scheduling` is `planned`."),

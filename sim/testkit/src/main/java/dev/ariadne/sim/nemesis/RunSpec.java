@@ -199,6 +199,7 @@ public record RunSpec(Plan given, Branch branch) {
                         || Knob.BRIEF_LOAD.matches(name)
                         || Knob.SHORT_HOLDS.matches(name)
                         || (isOfCostlySweep(name) && load() != Load.LIGHT_IF_COSTLY)
+                        || Knob.PAUSED_ROUNDS.matches(name)
                         || (isDense() && (Knob.DENSE_RUN.matches(name) || Knob.RANDOM_ROUNDS.matches(name)))));
         if (searchesDataRaces()) {
             knobs.put(Knob.DATA_RACES.label, "true");
@@ -272,6 +273,23 @@ public record RunSpec(Plan given, Branch branch) {
     /** Returns this dense run with a seed that generates the switches of the first rounds. A shrinker can then vary a later round by itself. */
     public RunSpec withRandomRounds(int rounds) {
         return with(Knob.RANDOM_ROUNDS, Integer.toString(rounds));
+    }
+
+    /** Returns this dense run with pauses between its rounds, so that it has at most the workload's usual rate. */
+    public RunSpec withPausedRounds() {
+        return with(Knob.PAUSED_ROUNDS, "true");
+    }
+
+    /** Returns this dense run with no finding for a failure without a fault. The run's own plan keeps the knob only if it has had such a failure. */
+    public RunSpec toleratingFailures() {
+        return with(Knob.TOLERATED_FAILURES, "true");
+    }
+
+    /** Reverses {@link #toleratingFailures}. */
+    public RunSpec reportingFailures() {
+        return new RunSpec(
+                given.withKnobs(Maps.filterKeys(given.knobs(), name -> !Knob.TOLERATED_FAILURES.matches(name))),
+                branch);
     }
 
     /** Returns a copy of this run, which must have the full load, with the given load. */
@@ -354,6 +372,14 @@ public record RunSpec(Plan given, Branch branch) {
 
     public boolean isDense() {
         return given.has(Knob.DENSE_RUN);
+    }
+
+    public boolean pausesRounds() {
+        return isOn(Knob.PAUSED_ROUNDS);
+    }
+
+    public boolean toleratesFailures() {
+        return isDense() && isOn(Knob.TOLERATED_FAILURES);
     }
 
     /** @throws IllegalArgumentException if the run is not dense, or its knob has an invalid value */

@@ -168,8 +168,8 @@ public final class Workload {
     }
 
     /**
-     * Turns the test's dense runs off. Their rounds have no pauses, and each ends only when all its operations have. That does not suit a rate limit, or
-     * an operation that waits for a later one.
+     * Turns the test's dense runs off. Each of their rounds ends only when all its operations have. That does not suit an operation that waits for a
+     * later one.
      */
     public Workload withoutDenseRuns() {
         return change(() -> allowsDenseRuns = false);

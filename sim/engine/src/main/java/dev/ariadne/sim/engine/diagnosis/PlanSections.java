@@ -106,9 +106,9 @@ record PlanSections(
     static Optional<Section> ofDenseRun(Ended failed) {
         Sim sim = failed.sim();
         return Simulator.of(sim).schedule().dense().map(dense -> {
-            List<String> lines = new ArrayList<>(
-                    List.of(
-                            "This is a dense run: its operations run in rounds without pauses, and a round ends only when all of them have."));
+            List<String> lines = new ArrayList<>(List.of("This is a dense run: its operations run in rounds"
+                    + (RunSpec.replaying(Simulator.of(sim).plan()).pausesRounds() ? "" : " without pauses")
+                    + ", and a round ends only when all of them have."));
             if (failed.stalls() > 0) {
                 lines.add("It has " + Quantities.count(failed.stalls(), "stall")
                         + ". A stall is a fault that holds one thread until a timer has fired.");

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload.checks;
 
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultReach;
@@ -39,6 +40,11 @@ public final class ErrorRule implements LoadCheck {
 
     private @Nullable Failure firstInSilence;
 
+    /** The operations of dense rounds that have failed with a declared exception, and those that have succeeded. */
+    private int declaredInRounds;
+
+    private int successesInRounds;
+
     /** A failure, and the recent faults of which one must explain it. */
     private record Excused(Failure failure, List<Fault> faults) {}
 
@@ -52,6 +58,7 @@ public final class ErrorRule implements LoadCheck {
     @Override
     public void operationEnded(Call call, @Nullable Throwable thrown, boolean counts) {
         if (thrown == null) {
+            successesInRounds += load.hasDenseRoundsLeft() ? 1 : 0;
             silence.succeeded(call);
         }
     }
@@ -59,6 +66,7 @@ public final class ErrorRule implements LoadCheck {
     @Override
     public void operationFailed(Call call, Failure failure, boolean needsCause) {
         if (!needsCause) {
+            declaredInRounds += load.hasDenseRoundsLeft() && load.settings().expects(failure.thrown()) ? 1 : 0;
             return;
         }
 
@@ -82,6 +90,11 @@ public final class ErrorRule implements LoadCheck {
 
     @Override
     public void loadEnded() {
+        if (declaredInRounds > successesInRounds && harness.isUndisturbed()) {
+            String text = "Most operations of " + load.name()
+                    + " fail with a declared exception in the dense runs, so those runs check little";
+            harness.alarms().remarks.add(new Gap(Gap.Kind.LIMIT, text));
+        }
         if (!load.isBroken()) {
             lateFailures.forEach(failure ->
                     unexplained(failure, "No fault can explain that, because the last one had ended minutes earlier."));
@@ -121,6 +134,9 @@ public final class ErrorRule implements LoadCheck {
     }
 
     private void unexplained(Failure failure, String reason) {
+        if (load.mayBeDueToPace(failure.text())) {
+            return;
+        }
         LoadAlarms.raiseAt(
                 harness,
                 failure,

@@ -89,6 +89,9 @@ final class FinalRequests {
             return;
         }
         IOException last = unexpected.get(unexpected.size() - 1);
+        if (load.mayBeDueToPace(last.toString())) {
+            return;
+        }
         String detail = "The final check of " + load.name() + " had to repeat " + unexpected.size()
                 + " of its requests after " + event + ". One failed with " + last;
         harness.alarms()

@@ -7,7 +7,7 @@ import dev.ariadne.sim.world.Draws;
 
 /**
  * The barrier between the rounds of one load in a dense run. A round begins as soon as all threads have ended the previous one, and no sooner, so that
- * later operations cannot rescue a stranded thread.
+ * later operations cannot rescue a stranded thread. For a service that rejects that pace, each round is a usual turn, and is followed by a pause.
  */
 final class DenseRounds implements Pace {
     /** More operations find more races for each boot, but make a failure more expensive to shrink. */
@@ -25,7 +25,10 @@ final class DenseRounds implements Pace {
     private final Load load;
     private final DenseSchedule schedule;
     private final int threads;
+    private final Draws draws;
+    private final boolean hasPauses;
     private int left;
+    private long nextStart;
     private int arrived;
 
     /** Begins the first round. */
@@ -34,8 +37,11 @@ final class DenseRounds implements Pace {
         this.schedule = schedule;
         threads = load.settings().threads();
         int operations = load.settings().isReadAtEnd() ? OPERATIONS_WITH_FINAL_CHECK : OPERATIONS;
-        Draws draws = load.harness().world().draws("workload.rounds");
-        operationsPerThread = OPERATIONS_PER_THREAD[draws.nextInt(OPERATIONS_PER_THREAD.length)];
+        draws = load.harness().world().draws("workload.rounds");
+        hasPauses = load.harness().pausesRounds();
+        operationsPerThread = hasPauses
+                ? new Pace.Steady(load).operationsPerTurn()
+                : OPERATIONS_PER_THREAD[draws.nextInt(OPERATIONS_PER_THREAD.length)];
         left = Math.max(ROUNDS_MIN, operations / (threads * operationsPerThread));
         schedule.beginRound(threads * operationsPerThread);
     }
@@ -50,6 +56,11 @@ final class DenseRounds implements Pace {
         int leftBefore = left;
         if (++arrived == threads) {
             arrived = 0;
+            if (hasPauses) {
+                // A fixed pause would give the rounds the same phase as the program's timers.
+                long interval = load.settings().interval().toNanos();
+                nextStart = SimThread.simulate(() -> load.now() + interval + draws.nextLong(interval));
+            }
             if (--left > 0) {
                 schedule.beginRound(threads * operationsPerThread);
             } else {
@@ -60,6 +71,9 @@ final class DenseRounds implements Pace {
         }
         while (load.hasDenseRoundsLeft() && left == leftBefore) {
             load.await(Long.MAX_VALUE);
+        }
+        while (load.hasDenseRoundsLeft() && load.now() < nextStart) {
+            load.await(nextStart - load.now());
         }
     }
 

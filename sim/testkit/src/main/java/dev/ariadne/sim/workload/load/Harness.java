@@ -58,6 +58,12 @@ public interface Harness {
     /** Returns the number of turns of a checked load, if the run's plan limits them. */
     OptionalInt briefTurns();
 
+    /** Returns whether the rounds of a dense run have pauses. */
+    boolean pausesRounds();
+
+    /** Returns whether the pace of a dense run may explain a failure without a fault. If so, the run's plan records that it has had one. */
+    boolean tolerateFailure();
+
     /** Returns whether this run makes a choice, and saves the result in its plan. */
     boolean chooses(Knob knob);
 

@@ -197,6 +197,18 @@ public final class Load {
         harness.alarms().remarks.add(new Gap(Gap.Kind.WORKLOAD, topic, text));
     }
 
+    /** Returns whether a failure without a fault is left to further runs, because the pace of this dense run may have caused it. */
+    public boolean mayBeDueToPace(String failure) {
+        boolean isTolerated = harness.tolerateFailure();
+        if (isTolerated) {
+            String text = "At the pace of a dense run, operations of " + name() + " fail with "
+                    + failure.lines().findFirst().orElse("")
+                    + ". If that is common, only rounds with pauses report such a failure, and they can miss a race that needs a sustained load";
+            harness.alarms().remarks.add(new Gap(Gap.Kind.LIMIT, "dense pace of " + name(), text));
+        }
+        return isTolerated;
+    }
+
     public boolean isTestAssertion(AssertionError thrown) {
         return Objects.requireNonNull(operation).isTestAssertion(thrown);
     }
@@ -253,6 +265,9 @@ public final class Load {
     public void resume() {
         isRunning = true;
         slowdown = 1;
+        if (harness.pausesRounds()) {
+            startedAt = now(); // the second turn could otherwise follow at once, and exceed the service's limit
+        }
         gate.wakeAll();
     }
 

@@ -22,6 +22,7 @@ public final class ThreadSchedules implements Scheduler.Source {
     private static final int BOOTS_BEFORE_RELOADING = 60;
 
     private final SeedSupply seeds;
+    private final DensePace pace;
     private final boolean allowsDataRaces;
     private final boolean repeatsSeeds;
     private boolean allowsDenseRuns;
@@ -37,6 +38,7 @@ public final class ThreadSchedules implements Scheduler.Source {
     /** @param seedsOfAllShards decides whether the batch is large enough to repeat seeds */
     public ThreadSchedules(SeedSupply seeds, long seedsOfAllShards, boolean allowsDenseRuns, boolean allowsDataRaces) {
         this.seeds = seeds;
+        pace = new DensePace(seeds.all);
         this.allowsDenseRuns = allowsDenseRuns;
         this.allowsDataRaces = allowsDataRaces;
         repeatsSeeds = allowsDataRaces && seedsOfAllShards >= SEEDS_PER_DATA_RACE_RUN;
@@ -44,7 +46,7 @@ public final class ThreadSchedules implements Scheduler.Source {
 
     @Override
     public double weight() {
-        return 2;
+        return pace.hasNext() ? FIRST : 2;
     }
 
     @Override
@@ -59,6 +61,9 @@ public final class ThreadSchedules implements Scheduler.Source {
 
     @Override
     public Optional<RunSpec> next() {
+        if (pace.hasNext()) {
+            return Optional.of(pace.next());
+        }
         int all = seeds.all.size();
         boolean mayReload = allowsDataRaces && (work >= BOOTS_BEFORE_RELOADING * boot || !seeds.hasNext());
         int due = Math.max(seeds.hasNext() ? 0 : DATA_RACE_RUNS_MIN, seeds.used() / SEEDS_PER_DATA_RACE_RUN);
@@ -68,12 +73,21 @@ public final class ThreadSchedules implements Scheduler.Source {
             return Optional.empty();
         }
         int index = denseRuns++;
-        RunSpec run = RunSpec.dense(seeds.all.get(index), index % 2 == 0 ? DenseStyle.HOLDS : DenseStyle.STALLS);
+        RunSpec run = pace.applyTo(
+                RunSpec.dense(seeds.all.get(index), index % 2 == 0 ? DenseStyle.HOLDS : DenseStyle.STALLS));
         return Optional.of(mayReload && index % DATA_RACES_ONE_IN == 2 ? run.searchingDataRaces() : run);
     }
 
     @Override
     public void ended(RunSpec spec, RunResult run) {
+        if (spec.toleratesFailures()) {
+            pace.ended(
+                    spec,
+                    Optional.of(run)
+                            .filter(Ended.class::isInstance)
+                            .map(own -> RunSpec.replaying(own.plan()))
+                            .filter(RunSpec::toleratesFailures));
+        }
         if (!(run instanceof Ended ended)) {
             allowsDenseRuns = false; // each further one could take the whole time limit too
             return;
