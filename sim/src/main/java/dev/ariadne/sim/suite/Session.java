@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
@@ -111,7 +112,7 @@ public final class Session implements LauncherSessionListener {
     /**
      * Passes the results to the build tool's integration. Without one, prints the summary of the build's JVMs so far.
      *
-     * @throws BadSettingException if the build has checked nothing so far. No fork knows whether it is the last one, so it cannot wait for the others.
+     * @throws BadSettingException if the build has checked nothing so far, and no other fork of this module has tests left to report
      */
     void publish() {
         SuiteSettings used = settings;
@@ -137,10 +138,23 @@ public final class Session implements LauncherSessionListener {
     private static void report(List<JvmResults> jvms, Path output, SuiteSettings used) {
         BuildReport report = BuildReport.write(jvms, BuildTool.top(), output, used.options);
         Progress.print(report.text());
-        if (!report.lack().isEmpty() && !report.hasFailures()) {
+        if (!report.lack().isEmpty() && !report.hasFailures() && !awaitsOtherFork(jvms, used)) {
             throw new BadSettingException(
                     report.lack()
                             + " If a later fork or module would check something, use the Maven plugin or the Gradle script, which wait for the whole build.");
         }
+    }
+
+    /** Returns whether the build has a class with tests that no JVM has reported yet. The fork that reports last decides instead. */
+    private static boolean awaitsOtherFork(List<JvmResults> jvms, SuiteSettings used) {
+        Set<String> reported = jvms.stream()
+                .flatMap(jvm -> jvm.tests().stream())
+                .map(TestResult::key)
+                .collect(Collectors.toSet());
+        return BuildFolder.ofMaven().isPresent()
+                && SurefireFork.distributedClasses().stream()
+                        .map(name -> Discovery.find(List.of(DiscoverySelectors.selectClass(name)), used.parameters))
+                        .anyMatch(tests -> !tests.isEmpty()
+                                && tests.stream().map(SelectedTest::key).noneMatch(reported::contains));
     }
 }

@@ -1,0 +1,4 @@
+package forks;
+
+/** Surefire lists this class, but no fork reports it. */
+class DisabledWithoutTestsTest {}
