@@ -43,11 +43,8 @@ final class Examples {
         }
 
         @Test
-        void ignores_failures_of_other_threads() throws InterruptedException {
+        void retrieves_the_failure_of_a_task() {
             Runnable failing = () -> assertThat(1).isZero();
-            Thread thread = new Thread(failing);
-            thread.start();
-            thread.join();
             assertThat(CompletableFuture.runAsync(failing)
                             .handle((value, thrown) -> 1)
                             .join())

@@ -28,7 +28,7 @@ class ExistingTestsTest {
         assertThat(run(Examples.Passing.class, "sim.all=true"))
                 .containsOnly(
                         entry("waits_for_ten_minutes()", "SUCCESSFUL"),
-                        entry("ignores_failures_of_other_threads()", "SUCCESSFUL"),
+                        entry("retrieves_the_failure_of_a_task()", "SUCCESSFUL"),
                         entry("skips_an_argument(int)[1]", "SUCCESSFUL"),
                         entry("skips_an_argument(int)[2]", "ABORTED Assumption failed: only the first"),
                         entry("disabled()", "ABORTED skipped: an example of a disabled test"),

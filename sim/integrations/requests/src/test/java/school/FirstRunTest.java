@@ -51,14 +51,11 @@ class FirstRunTest {
     }
 
     @Test
-    void test_that_fails_on_a_machine_supplies_its_requests_and_has_no_verdict() throws IOException {
+    void test_that_fails_on_a_machine_supplies_its_requests_and_gets_its_verdict_from_a_plain_jvm() throws IOException {
         assertThat(run(Examples.WithClock.class)).singleElement().asString().startsWith("Wrong data");
-
-        System.setProperty("school.locks", "true");
-        assertThat(run(Examples.WithClock.class)).isEmpty();
         assertThat(summary())
-                .startsWith("Ariadne simulated 0 of 1 test: 0 passed, and 0 failed. No verdict: 1.")
-                .contains("Ariadne checked 1 of", "Run your ordinary build", "WithClock.adds: No verdict");
+                .startsWith("Ariadne simulated 0 of 1 test")
+                .contains("Ariadne checked 1 of", "WithClock.adds: Passed only on a plain JVM");
     }
 
     @Test

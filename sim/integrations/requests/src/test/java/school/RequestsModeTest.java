@@ -390,7 +390,7 @@ class RequestsModeTest {
         } finally {
             server.stop();
         }
-        assertThat(summary()).contains("Examples$Points.adds: No verdict");
+        assertThat(summary()).contains("No verdict: Examples$Points.adds");
     }
 
     @Test
@@ -402,7 +402,7 @@ class RequestsModeTest {
 
         assertThat(run(Examples.Points.class)).isNotEmpty();
 
-        assertThat(summary()).contains("No verdict: 1", "Ariadne checked 0 of 9", "Examples$Points.adds: No verdict");
+        assertThat(summary()).contains("Ariadne checked 0 of 9", "Examples$Points.adds: Passed only on a plain JVM");
     }
 
     @Test

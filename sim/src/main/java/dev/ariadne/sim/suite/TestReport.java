@@ -46,7 +46,7 @@ final class TestReport {
     void add(TestOutcome outcome) {
         SimFailure report = outcome.report();
         Optional<SuiteFinding> accepted = outcome.accepted.stream()
-                .filter(each -> !each.kind().isOfMainCode())
+                .filter(each -> !each.kind().letsTestPass())
                 .findFirst();
         if (report == null && accepted.isPresent()) {
             add(
@@ -76,7 +76,7 @@ final class TestReport {
                 node.originalId,
                 new Result(
                         isReported ? null : report,
-                        skipped == null ? outcome.whyUndecided : skipped.skipReason,
+                        skipped == null ? null : skipped.skipReason,
                         skipped != null && skipped.isDisabled));
     }
 

@@ -9,6 +9,7 @@ import dev.ariadne.sim.thread.WaitCycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ public final class Failures {
 
     /** The source locations of failed assertions that the program has retrieved and wrapped in an uncaught exception. */
     private final List<String> reportedPlaces = new ArrayList<>();
+
+    /** The exceptions that have ended threads of a {@link TestProcess}, which continues. */
+    private final List<MachineFailure> survived = new ArrayList<>();
 
     private record Captured(String thread, Throwable assertion) {}
 
@@ -65,7 +69,16 @@ public final class Failures {
     }
 
     void uncaught(SimThread thread, Throwable thrown) {
-        fail(new MachineFailure(machine + ", thread " + thread + ": " + describe(thrown), thrown));
+        fail(failureOf(thread, thrown));
+    }
+
+    /** Keeps an uncaught exception for {@link #take}. */
+    void survive(SimThread thread, Throwable thrown) {
+        survived.add(failureOf(thread, thrown));
+    }
+
+    private MachineFailure failureOf(SimThread thread, Throwable thrown) {
+        return new MachineFailure(machine + ", thread " + thread + ": " + describe(thrown), thrown);
     }
 
     void cannotLaunch(Throwable reason) {
@@ -99,15 +112,26 @@ public final class Failures {
     /** Returns a failure that the run has not seen yet, or null. */
     @Nullable
     MachineFailure unreported() {
-        captured.removeIf(other -> reportedPlaces.contains(Stacks.place(other.assertion)));
-        if (pending != null || captured.isEmpty()) {
-            return pending;
-        }
-        Captured first = captured.get(0);
-        return new MachineFailure(
-                machine + ", thread " + first.thread + ": " + first.assertion + " at " + Stacks.place(first.assertion)
-                        + ", in a task whose result was never retrieved",
-                first.assertion);
+        return pending != null ? pending : unretrieved().findFirst().orElse(null);
+    }
+
+    /** Removes and returns the failures that have not ended the run. */
+    List<MachineFailure> take() {
+        List<MachineFailure> all =
+                Stream.concat(survived.stream(), unretrieved()).toList();
+        survived.clear();
+        captured.clear();
+        reportedPlaces.clear();
+        return all;
+    }
+
+    private Stream<MachineFailure> unretrieved() {
+        return captured.stream()
+                .filter(each -> !reportedPlaces.contains(Stacks.place(each.assertion)))
+                .map(each -> new MachineFailure(
+                        machine + ", thread " + each.thread + ": " + each.assertion + " at "
+                                + Stacks.place(each.assertion) + ", in a task whose result was never retrieved",
+                        each.assertion));
     }
 
     void refuse(String call, String remedy, ClassLoader classes) {

@@ -54,7 +54,7 @@ final class MachineProcess extends JdkState implements Booted {
     private final ThreadGroup group;
 
     private final ProcessListener listener;
-    private final Failures failures;
+    final Failures failures;
 
     private final long startEpochMillis;
     private final long startNanos;
@@ -69,6 +69,7 @@ final class MachineProcess extends JdkState implements Booted {
     private Properties properties;
     private PrintStream out;
     private PrintStream err;
+    private final PrintStream firstErr;
 
     private boolean wasAskedToStop;
     private boolean isOver;
@@ -120,6 +121,7 @@ final class MachineProcess extends JdkState implements Booted {
         Output errors = new Output(host, "err", line -> printed("err", line));
         out = standard.print();
         err = errors.print();
+        firstErr = err;
         files = new MachineFiles(machine, host, standard, errors, activities);
         buffers = new UnflushedBuffers(host, files);
         MachineProcess previous = program.last();
@@ -388,8 +390,11 @@ final class MachineProcess extends JdkState implements Booted {
             return false;
         }
         if (listener.threadDied(thread, thrown, thread == main, body.failsRun(thrown, thread == main))) {
-            failures.uncaught(thread, thrown);
-            return false;
+            if (thread == main || !(body instanceof TestProcess)) {
+                failures.uncaught(thread, thrown);
+                return false;
+            }
+            failures.survive(thread, thrown);
         }
         failures.reportedAsDeadThread(thrown);
         if (thread == main) {
@@ -566,6 +571,11 @@ final class MachineProcess extends JdkState implements Booted {
     @Override
     public Map<String, String> environment() {
         return environment;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the program can override equals
+    boolean capturesErrorOutput() {
+        return err != firstErr;
     }
 
     @Override

@@ -91,9 +91,9 @@ public final class RunningProcess {
         return AssertionCatalog.of(process.body, process.space, process.userClasses, asserting);
     }
 
-    /** Returns whether the test method itself runs in this process. */
-    public boolean runsWholeTest() {
-        return process.body instanceof TestProcess;
+    /** Returns whether the program has replaced {@code System.err}. */
+    public boolean capturesErrorOutput() {
+        return process.capturesErrorOutput();
     }
 
     /** Returns whether the process runs only code of Ariadne itself. */

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
- * A process that behaves like the JVM in which a build tool runs an ordinary test. Only an exception of its task fails the run, because a test
- * framework ignores the exceptions of other threads.
+ * A process that behaves like the JVM in which a build tool runs an ordinary test. An exception in another thread than the main thread
+ * does not end the run, because further tests follow. The caller {@linkplain #takeFailures takes} such failures after each test.
  *
  * @param testClass the name of the test class, which takes the place of the main class
  * @param task starts the test framework, and finds the test through the context class loader
@@ -53,6 +53,12 @@ public record TestProcess(String testClass, Task task, ProjectFolder project, St
         return threads.isEmpty() ? List.of() : List.of(Stacks.of(threads.get(0).thread()));
     }
 
+    /** Removes and returns the exceptions that have ended threads of a machine's latest process, and the failed assertions that its futures still hold. */
+    public static List<MachineFailure> takeFailures(Machine machine) {
+        MachineProcess process = machine.lastProcess();
+        return process == null ? List.of() : process.failures.take();
+    }
+
     /** Makes the request fail at whose step the current fault has begun. */
     public static void failRequest(Machine machine, RequestFailure failure) {
         if (machine.process().booted() instanceof MachineProcess process) {
@@ -72,6 +78,6 @@ public record TestProcess(String testClass, Task task, ProjectFolder project, St
 
     @Override
     public boolean failsRun(Throwable uncaught, boolean isOfMainThread) {
-        return isOfMainThread;
+        return true;
     }
 }

@@ -33,6 +33,7 @@ public final class Executions implements TestExecutionListener {
 
     private final Set<String> blocked = new LinkedHashSet<>();
     private long activitySoFar;
+    private volatile Runnable afterStart = () -> {};
 
     /**
      * @param isStopped whether a violation has ended the run, or the process has been killed. The engine may continue with later tests until its
@@ -56,8 +57,18 @@ public final class Executions implements TestExecutionListener {
         ownersOf(node).forEach(owner -> owner.dynamic.put(node.getUniqueId(), new Execution.Dynamic(node)));
     }
 
+    /** Sets an action that follows the start of each node. It holds no lock, so it may block. */
+    public void afterEachStart(Runnable action) {
+        afterStart = action;
+    }
+
     @Override
-    public synchronized void executionStarted(TestIdentifier node) {
+    public void executionStarted(TestIdentifier node) {
+        start(node);
+        afterStart.run();
+    }
+
+    private synchronized void start(TestIdentifier node) {
         for (Execution owner : ownersOf(node)) {
             Execution.Dynamic dynamic = owner.dynamic.get(node.getUniqueId());
             if (dynamic != null) {

@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite.mode;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.replay.TestParts;
 import dev.ariadne.sim.engine.report.SimFailure;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.junit.DebuggedTest;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
@@ -15,6 +16,7 @@ import dev.ariadne.sim.suite.run.TestFailure;
 import dev.ariadne.sim.suite.run.TestOutcome;
 import dev.ariadne.sim.suite.summary.TestResult.Status;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Performs the runs of one test that the options select, such as the seed of a replay line. */
 public final class Replay {
@@ -45,6 +47,13 @@ public final class Replay {
                 : new FaultedTest(test, setup, settings).check(settings.options.plan(SimOption.PLAN, plan));
         SimulatedTests simulation =
                 new SimulatedTests(setup, test, settings, plan == null ? null : FaultedRun::permitFaults);
+        if (plan == null) { // a test does not expect an injected fault, so the checks say nothing about such a run
+            simulation.failAtNewFindings();
+            Stream.of(SimOption.PLAN, SimOption.VERIFY)
+                    .flatMap(option ->
+                            settings.options.get(option).map(file -> settings.options.plan(option, file)).stream())
+                    .forEach(saved -> FindingId.of(saved).ifPresent(simulation::failAt));
+        }
         DebuggedTest.run(test.id(), settings.options);
         SimFailure report = null;
         try {

@@ -20,6 +20,7 @@ import dev.ariadne.sim.suite.requests.RequestBudget;
 import dev.ariadne.sim.suite.requests.RequestRun;
 import dev.ariadne.sim.suite.requests.Selection;
 import dev.ariadne.sim.suite.requests.Selection.Scope;
+import dev.ariadne.sim.suite.run.Attempt;
 import dev.ariadne.sim.suite.run.Evidence;
 import dev.ariadne.sim.suite.run.Examination;
 import dev.ariadne.sim.suite.run.Setup;
@@ -129,20 +130,23 @@ final class RequestSearch implements ModeLoop {
         findings.add(run);
     }
 
-    /** Runs the classes again without replays, if one of their tests has failed after a replay. Such a test may not have sent all its requests. */
+    /**
+     * Runs the classes again without replays, if one of their tests has failed after a replay. Such a test may not have sent all its requests. It
+     * also needs a verdict, so these runs happen even if the budget is spent.
+     */
     private void repeatDisturbedTests() {
         List<SelectedTest> failed = examination.all().stream()
                 .filter(this::mayBeDisturbed)
                 .map(each -> each.test)
                 .toList();
         List<SelectedTest> remaining = withEarlierTests(failed);
-        while (!remaining.isEmpty() && !budget.isSpent()) {
+        while (!remaining.isEmpty()) {
             List<SelectedTest> tests = settings.firstProcessOf(remaining);
             ExploringRun run = run(examination.ofBuild.with(tests), Selection.NONE);
             coverage.addCallsOf(run.requests());
-            run.simulation().attemptsOf(run.result()).stream()
-                    .filter(attempt -> failed.contains(attempt.test()))
-                    .forEach(examination::replaceEvidence);
+            List<Attempt> attempts = run.simulation().attemptsOf(run.result());
+            examination.addSightings(attempts);
+            attempts.stream().filter(attempt -> failed.contains(attempt.test())).forEach(examination::replaceEvidence);
             remaining = remaining.subList(tests.size(), remaining.size());
         }
     }

@@ -9,6 +9,7 @@ import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.machine.WayOutError;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Secrets;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the test's exception, or the violation that ended the run during the test; null if the test passed or was skipped
  * @param endedRun whether the run ended during the test
  * @param usesDocker whether the process has used the simulated Docker before the test ended
+ * @param alarms the failures that the checks have observed during the test, without ending it. An earlier test may have caused them.
  */
 public record Attempt(
         Setup setup,
@@ -25,7 +27,8 @@ public record Attempt(
         Execution execution,
         @Nullable SeedFailure failure,
         boolean endedRun,
-        boolean usesDocker) {
+        boolean usesDocker,
+        List<SeedFailure> alarms) {
     private static final int MESSAGE_LENGTH_MAX = 200;
 
     public SelectedTest test() {

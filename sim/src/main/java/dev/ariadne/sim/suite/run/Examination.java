@@ -1,6 +1,7 @@
 package dev.ariadne.sim.suite.run;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
@@ -9,6 +10,7 @@ import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.engine.settings.Seeds;
 import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
@@ -55,6 +57,9 @@ public final class Examination {
 
     /** The lines for {@code -Dsim.hashes}, by the first class of their runs. */
     private final Map<String, StringBuilder> hashes = new TreeMap<>();
+
+    /** The first sighting of each finding during each test. */
+    private final Map<List<Object>, Sighting> sightings = new LinkedHashMap<>();
 
     private final Deadline searchDeadline;
     private long runs;
@@ -336,6 +341,22 @@ public final class Examination {
         of(attempt.test()).add(attempt);
     }
 
+    /** Records the alarms of a run. An alarm during a test that fails is a part of that failure. */
+    public void addSightings(List<Attempt> run) {
+        for (int index = 0; index < run.size(); index++) {
+            Attempt attempt = run.get(index);
+            for (SeedFailure alarm : attempt.failure() == null ? attempt.alarms() : List.<SeedFailure>of()) {
+                FindingId id = FindingId.of(alarm);
+                sightings.putIfAbsent(
+                        List.of(attempt.test().id(), id), new Sighting(id, alarm, attempt, run.subList(0, index)));
+            }
+        }
+    }
+
+    public Collection<Sighting> sightings() {
+        return sightings.values();
+    }
+
     /** Discards the earlier attempts of a test. */
     public void replaceEvidence(Attempt attempt) {
         evidence.put(attempt.test().id(), new Evidence(attempt.test()));
@@ -363,7 +384,9 @@ public final class Examination {
                                 ReplayLine.nameOf(simulation.setup.tests.get(0).type()), any -> new StringBuilder())
                         .append(run.seed() + " " + run.trace().hashText() + "\n");
             }
-            return listener.test(simulation.attemptsOf(run));
+            List<Attempt> attempts = simulation.attemptsOf(run);
+            addSightings(attempts);
+            return listener.test(attempts);
         });
     }
 }

@@ -2,7 +2,9 @@ package dev.ariadne.sim.suite.run;
 
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Search;
@@ -82,6 +84,12 @@ public final class SimulatedTests implements SeededTest {
     private volatile boolean endsAtDocker;
     private volatile @Nullable RequestRun requestRun;
     private volatile Schedule.@Nullable ClockListener clockListener;
+    private volatile @Nullable FindingId wanted;
+    private volatile boolean failsAtNewFindings;
+    private volatile @Nullable Pause pause;
+
+    /** The tests after the given one do not run, but the other threads continue until the given simulated time. */
+    private record Pause(SelectedTest after, long untilNanos) {}
 
     /** @param target the test whose failure is a failure of the run, or null if the caller reads the results of all tests */
     public SimulatedTests(Setup setup, @Nullable SelectedTest target, SuiteSettings settings) {
@@ -132,6 +140,21 @@ public final class SimulatedTests implements SeededTest {
         requestRun = run;
     }
 
+    /** Fails a run in which the target passes, if the checks observe a finding during the target or after it. */
+    public void failAt(FindingId finding) {
+        wanted = finding;
+    }
+
+    /** Fails a run in which the target passes, if the checks observe a finding during the target that is not accepted. */
+    public void failAtNewFindings() {
+        failsAtNewFindings = true;
+    }
+
+    /** Omits the tests after the given one, and lets the other threads continue until a simulated time. Up to that test, the run is unchanged. */
+    public void pauseAfter(SelectedTest test, long untilNanos) {
+        pause = new Pause(test, untilNanos);
+    }
+
     /** Returns the command that replays the target with a seed. */
     public String replayOf(long seed) {
         return runner.replay.with(SimOption.SEED, Long.toString(seed)).text();
@@ -140,6 +163,12 @@ public final class SimulatedTests implements SeededTest {
     @Override
     public boolean isIsolated() {
         return true;
+    }
+
+    @Override
+    public Optional<Class<?>> testClass() {
+        return Optional.of(
+                Objects.requireNonNullElse(target, setup.tests.get(0)).type());
     }
 
     @Override
@@ -194,12 +223,20 @@ public final class SimulatedTests implements SeededTest {
                     : new SeedFailure(
                             result.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, thrown.toString()), thrown);
             if (!stopped.contains(execution.test)) {
-                attempts.add(new Attempt(setup, result.seed(), execution, failure, false, execution.followsDocker));
+                List<SeedFailure> alarms = Objects.requireNonNull(run.alarms).of(execution.test);
+                attempts.add(
+                        new Attempt(setup, result.seed(), execution, failure, false, execution.followsDocker, alarms));
             }
         }
         for (SelectedTest test : stopped) {
             attempts.add(new Attempt(
-                    setup, result.seed(), run.executions.of(test), Objects.requireNonNull(ending), true, usesDocker));
+                    setup,
+                    result.seed(),
+                    run.executions.of(test),
+                    Objects.requireNonNull(ending),
+                    true,
+                    usesDocker,
+                    List.of()));
         }
         return attempts;
     }
@@ -219,6 +256,8 @@ public final class SimulatedTests implements SeededTest {
                 new Executions(setup.tests, this::backgroundActivity, this::isStopped, this::progress);
         private final Optional<RequestRun> recording = Optional.ofNullable(requestRun);
         private @Nullable Machine machine;
+        volatile @Nullable RunAlarms alarms;
+        private volatile boolean isPaused;
         volatile BooleanSupplier usesDocker = () -> false;
         volatile List<String> differences = List.of();
 
@@ -273,6 +312,7 @@ public final class SimulatedTests implements SeededTest {
             renewLimits();
             recording.ifPresent(run -> run.setTest(current.key()));
             Execution execution = executions.of(current);
+            Objects.requireNonNull(alarms).progress(execution);
             if (execution.hasEnded) {
                 long waited = startNanos - TestProcess.cpuNanos(Objects.requireNonNull(machine));
                 execution.waited = Duration.ofNanos(Math.max(0, waited - waitedNanos));
@@ -297,6 +337,8 @@ public final class SimulatedTests implements SeededTest {
             setup.tests.forEach(
                     test -> Simulator.of(sim).schedule().declareOwn(test.type().getName()));
             TestMachine host = new TestMachine(sim, classes);
+            RunAlarms observed = new RunAlarms(host);
+            alarms = observed;
             usesDocker = host::usesDocker;
             differences = host.differences();
             Machine own = host.machine();
@@ -315,10 +357,14 @@ public final class SimulatedTests implements SeededTest {
                     host,
                     () -> hasExecutedAll
                             || isPastFailedTarget
+                            || isPaused
                             || hasExploredRequests()
                             || own.exitStatus().isPresent()
                             || (endsAtDocker && host.usesDocker()));
-            if (hasExploredRequests()) {
+            if (isPaused) {
+                awaitEndOfPause(host, observed);
+                return;
+            } else if (hasExploredRequests()) {
                 isOver = true;
                 return;
             }
@@ -337,6 +383,38 @@ public final class SimulatedTests implements SeededTest {
                 throw host.stop(
                         FailureType.NOT_SIMULATED,
                         "The engine does not execute " + target.id() + " when it is selected by its ID.");
+            }
+            observed.collect();
+            if (target != null) {
+                findingOf(target, observed).ifPresent(Simulator.of(sim).alarms()::endAt);
+            }
+        }
+
+        private Optional<Observation> findingOf(SelectedTest test, RunAlarms observed) {
+            List<SelectedTest> order = Lists.transform(executions.ended(), execution -> execution.test);
+            return Optional.ofNullable(wanted)
+                    .flatMap(id -> observed.since(test, order, id))
+                    .or(() -> observed.during(
+                            test, id -> failsAtNewFindings && !settings.acceptance.isListed(test.key(), id)));
+        }
+
+        private void pauseIfDue(Pause due) {
+            if (executions.of(due.after).hasEnded) {
+                isPaused = true;
+                sim.runFor(LONGEST_TEST);
+            }
+        }
+
+        private void awaitEndOfPause(TestMachine host, RunAlarms observed) {
+            Pause due = Objects.requireNonNull(pause);
+            isOver = true;
+            try {
+                host.runUntil(
+                        () -> sim.world().steps() >= stepsMax,
+                        Duration.ofNanos(
+                                Math.max(0, due.untilNanos - sim.world().now())));
+            } finally {
+                observed.collectFor(executions.of(due.after));
             }
         }
 
@@ -368,6 +446,12 @@ public final class SimulatedTests implements SeededTest {
         private void execute(TestMachine host, List<Launchers.Request> requests) throws Exception {
             host.enter();
             recording.ifPresent(run -> run.enter(host, this::renewLimits));
+            Pause due = pause;
+            executions.afterEachStart(() -> {
+                if (due != null) {
+                    pauseIfDue(due);
+                }
+            });
             Launchers.execute(requests, settings.setUpListeners, settings.parameters, executions);
             if (target != null) {
                 executions.of(target).throwIfFailed();

@@ -129,7 +129,7 @@ public final class SuiteSettings {
 
         savesHashes = options.path(SimOption.HASHES) != null;
         var unused = options.path(SimOption.RESULTS);
-        acceptance = new SuiteAcceptance(options.isOn(SimOption.ACCEPT, false));
+        acceptance = new SuiteAcceptance(options);
         copyParameters(given);
     }
 
@@ -198,14 +198,6 @@ public final class SuiteSettings {
     /** Returns whether a failed test gets further seeds. Each would start the application again, at the cost of the search of requests. */
     public boolean repeatsFailures() {
         return mode != Mode.REQUESTS;
-    }
-
-    /**
-     * Returns whether a test that has not passed on a machine gets its verdict from a plain JVM. The search of requests leaves that verdict to the
-     * ordinary build, unless the user requests the plain JVM.
-     */
-    public boolean consultsPlainJvm() {
-        return mode != Mode.REQUESTS || checksOnPlainJvm;
     }
 
     /** Returns the options that a replay needs in order to use the same machine. */

@@ -26,17 +26,6 @@ public final class TestOutcome {
     public final List<SuiteFinding> accepted = new ArrayList<>();
     public final List<String> notChecked = new ArrayList<>();
 
-    /** Why the test neither passes nor fails, or null. */
-    public @Nullable String whyUndecided;
-
-    /** Reports the test as aborted, unless it gets a finding. */
-    public void leaveUndecided(String reason) {
-        status = Status.NO_VERDICT;
-        execution = null;
-        whyUndecided = reason;
-        notChecked.add(reason);
-    }
-
     /** Records an execution in which the test has passed or was skipped. */
     public void end(Execution ended, Status ifPassed) {
         execution = ended;

@@ -4,6 +4,8 @@ package dev.ariadne.sim.suite.summary;
 public enum FindingKind {
     /** A failure that the ordinary build has too, or the failure of a replay. A team cannot accept it. */
     FAILED("Failure"),
+    /** A finding of a generic check, or an assertion or exception in another thread, in a test that passes. */
+    CHECK("Unnoticed failure"),
     RACE("Race"),
     HANG("Hang"),
     ORDER("Order dependency"),
@@ -25,8 +27,13 @@ public enum FindingKind {
         return this == WRONG_DATA || this == FAULT;
     }
 
+    /** Returns whether the test itself has passed, so that it is green once the finding is accepted. */
+    public boolean letsTestPass() {
+        return this == CHECK || isOfMainCode();
+    }
+
     boolean isFlaky() {
-        return this != FAILED && this != NO_VERDICT && !isOfMainCode();
+        return this != FAILED && this != NO_VERDICT && !letsTestPass();
     }
 
     /** Returns the word that names a finding's test in the accepted file. Users keep these words in their repositories. */

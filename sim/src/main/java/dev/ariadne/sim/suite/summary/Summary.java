@@ -81,9 +81,7 @@ final class Summary {
         addGapsOfEndpoints();
         for (JvmResults jvm : jvms) {
             jvm.differences().forEach(sentence -> notChecked.putIfAbsent(sentence, new LinkedHashSet<>()));
-            jvm.tests().stream()
-                    .sorted(Comparator.comparing(test -> !test.isLeftToOrdinaryBuild()))
-                    .forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
+            jvm.tests().forEach(test -> addNotChecked(new Place(jvm.module(), test.name()), test.notChecked()));
         }
     }
 
@@ -233,10 +231,6 @@ final class Summary {
                             requests()
                                     .filter(request -> !request.isReplayable())
                                     .count()));
-        }
-        if (tests().anyMatch(TestResult::isLeftToOrdinaryBuild)) {
-            totals.add("A test without a verdict has not passed on a machine. Its requests still count."
-                    + " Run your ordinary build, or add -Dsim.plainJvm, to learn whether the test is broken.");
         }
         if (!lack().isEmpty()) {
             totals.add(lack());

@@ -2,7 +2,6 @@ package dev.ariadne.sim.suite.summary;
 
 import java.io.Serializable;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The result of one test, as the summary shows it.
@@ -38,16 +37,9 @@ public record TestResult(
         notChecked = List.copyOf(notChecked);
     }
 
-    /** Returns whether the test has no verdict, although that does not fail the build. */
-    boolean isLeftToOrdinaryBuild() {
-        return status == Status.NO_VERDICT
-                && Stream.concat(findings.stream(), accepted.stream())
-                        .allMatch(each -> each.kind().isOfMainCode());
-    }
-
-    /** A test that has only led to an accepted finding of the main code has passed. */
+    /** An accepted finding does not keep a test from passing, unless the test itself has failed. */
     boolean hasPassed() {
         return findings.isEmpty()
-                && accepted.stream().allMatch(each -> each.kind().isOfMainCode());
+                && accepted.stream().allMatch(each -> each.kind().letsTestPass());
     }
 }

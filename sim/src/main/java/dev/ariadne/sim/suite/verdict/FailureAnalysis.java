@@ -150,7 +150,7 @@ final class FailureAnalysis {
         FailureExperiments.Sample known = new FailureExperiments.Sample(context);
         known.runs = tally.runs;
         known.failures = tally.failures;
-        known.passed = new Attempt(context, tally.passingSeed, first.execution(), null, false, false);
+        known.passed = new Attempt(context, tally.passingSeed, first.execution(), null, false, false, List.of());
         known.failed = first;
         return known;
     }

@@ -85,7 +85,9 @@ public final class VariedSearch {
             simulation.runSeeds(List.of(seed), run -> {
                 switchesAtFiles |= run instanceof RunResult.Ended
                         && RunSpec.variationsUsedIn(run.plan()).contains(Variation.FILE_SWITCHES);
-                for (Attempt attempt : simulation.attemptsOf(run)) {
+                List<Attempt> attempts = simulation.attemptsOf(run);
+                examination.addSightings(attempts);
+                for (Attempt attempt : attempts) {
                     reached.add(attempt.test().group());
                     if (attempt.failure() != null && !attempt.hasObstacle() && isOpen(attempt.test())) {
                         failures.put(attempt.test().id(), attempt);

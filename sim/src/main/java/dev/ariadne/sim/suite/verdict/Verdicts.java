@@ -49,23 +49,7 @@ public final class Verdicts {
     public void reach() {
         settings.progress.setPhase("explaining the failures");
         examination.all().forEach(this::judgeSimulation);
-        if (settings.consultsPlainJvm()) {
-            consultPlainJvm();
-        } else {
-            examination.all().forEach(this::leaveToOrdinaryBuild);
-        }
-    }
-
-    /** The failure of a test may come from the machine or from the code, so the test neither passes nor fails. */
-    private void leaveToOrdinaryBuild(Evidence evidence) {
-        String why = undecided.get(evidence.test.id());
-        if (why != null) {
-            Attempt failed = evidence.failed;
-            evidence.outcome.leaveUndecided("No verdict, because this mode does not use a plain JVM. " + why
-                    + (failed == null ? "" : " (" + failed.message() + ")"));
-        } else if (!evidence.test.isAlwaysDisabled()) {
-            evidence.outcome.notChecked.add(PlainRun.OFF.gap);
-        }
+        consultPlainJvm();
     }
 
     private void judgeSimulation(Evidence evidence) {

@@ -103,6 +103,23 @@ public final class Alarms {
         return Collections.unmodifiableList(log.observations);
     }
 
+    /** Removes and returns the observations that have not ended the run. A later repetition counts as a new observation. */
+    List<Observation> takeSurvived() {
+        List<Observation> survived = log.observations.stream()
+                .filter(each -> !each.isFatal() && !each.equals(log.stop))
+                .toList();
+        log.observations.removeAll(survived);
+        log.seen.clear();
+        log.examined = 0;
+        return survived;
+    }
+
+    /** Ends the run at an observation that was {@linkplain #takeSurvived taken} earlier. */
+    public void endAt(Observation taken) {
+        log.observations.add(taken);
+        log.stop = taken;
+    }
+
     /** Lets the run continue past the observations that a condition rejects. The condition can only truncate the run. */
     public void stopAt(@Nullable Predicate<Observation> condition) {
         stopCondition = condition;

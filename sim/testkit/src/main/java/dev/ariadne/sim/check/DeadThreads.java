@@ -72,6 +72,10 @@ public final class DeadThreads {
         dying.clear();
     }
 
+    void forget() {
+        deaths.clear();
+    }
+
     Stream<Death> deaths() {
         return deaths.stream().filter(this::counts);
     }

@@ -72,6 +72,12 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
                         .startsWith("java.net."));
     }
 
+    /** Forgets the tasks so far, so that a task of a later test does not count as a replacement. */
+    void forget() {
+        ended.clear();
+        replacedAt.clear();
+    }
+
     private boolean isExcused(Ended task) {
         return task.executorState.get() >= 0
                 || clock.getAsLong() - task.time < REACTION_NANOS

@@ -85,15 +85,15 @@ final class ProcessAlarms implements ProcessListener {
 
     @Override
     public void meets(SimThread thread, Throwable thrown, int line, boolean isCaught) {
-        // An existing test must have the result that it has in an ordinary build.
-        if (!swallowed.concerns(thrown)
-                || (process.runsWholeTest() && !alarms.settings.isOn(GenericCheck.SWALLOWED_ASSERTION))) {
+        if (!swallowed.concerns(thrown)) {
             return;
         }
         SimThread.simulate(() -> {
             if (!isTestClass.test(SourceLine.at(line).frame().getClassName())) {
                 return;
-            } else if (isCaught) {
+            }
+            swallowed.handled.reaches(thread, thrown);
+            if (isCaught) {
                 swallowed.seen(thrown);
             } else {
                 swallowed.escapes(
@@ -179,6 +179,21 @@ final class ProcessAlarms implements ProcessListener {
                 && frame.getMethodName().equals("dispatchUncaughtException");
     }
 
+    /**
+     * Returns whether test code has ended a thread on purpose. It does so with an interrupt, or with an exception of its own whose stack trace it
+     * expects in its replacement of {@code System.err}.
+     */
+    private boolean isEndedByTest(SimThread thread, Throwable thrown, Throwable root) {
+        if (!thread.owner().runsTestCode() || run.hasWorkload || ProgrammingErrors.isUnintended(thrown, isTestClass)) {
+            return false;
+        }
+        return root instanceof InterruptedException
+                || (process.capturesErrorOutput()
+                        && Arrays.stream(Stacks.of(root))
+                                .limit(1)
+                                .anyMatch(frame -> isTestClass.test(frame.getClassName())));
+    }
+
     @Override
     public boolean threadDied(SimThread thread, Throwable thrown, boolean isMain, boolean failsRun) {
         swallowed.seen(thrown);
@@ -186,15 +201,25 @@ final class ProcessAlarms implements ProcessListener {
         Optional<Throwable> error = ProgrammingErrors.find(thrown);
         boolean isOfTest = error.filter(this::isTestAssertion).isPresent()
                 || Arrays.stream(stack).anyMatch(frame -> isTestClass.test(frame.getClassName()));
-        boolean isHandled = !isMain && !process.isTool() && !tasks.contains(thread) && isHandled(thread, thrown);
-        if (!isHandled && failsRun && (isMain || isOfTest || process.isTool())) {
-            return true;
-        }
+        boolean isOfProgram = !isMain && !process.isTool() && !tasks.contains(thread);
+        boolean isHandled = isOfProgram && isHandled(thread, thrown);
         String detail = describe(thread) + ": " + Failures.describe(thrown);
         Throwable root = Objects.requireNonNull(Iterables.getLast(Failures.chain(thrown)));
+        boolean isIntended = isOfProgram && !isHandled && isEndedByTest(thread, thrown, root);
+        boolean mayReachTest = isOfProgram
+                && thread.owner().runsTestCode()
+                && isTestAssertion(thrown)
+                && Handler.of(thread) != Handler.NONE;
+        if (!isHandled && !isIntended && !mayReachTest && failsRun && (isMain || isOfTest || process.isTool())) {
+            return true;
+        }
         String note = machine.name() + ": uncaught exception in thread " + thread.name() + ": "
                 + Failures.describe(thrown) + " at " + Stacks.place(thread, root);
-        if (isHandled) {
+        if (isIntended) {
+            alarms.remarks.note(note);
+        } else if (mayReachTest) {
+            swallowed.handled.add(thread, thrown, detail, note);
+        } else if (isHandled) {
             alarms.remarks.note(note);
             if (!isOfTest || !thread.owner().runsTestCode()) {
                 alarms.remarks.limit("A handler on " + machine.name()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,16 @@ public final class RaceCheck implements ThreadClock.Source {
         hasStoppedEarly = reportsRaces && detector.isExhausted();
         detector.close();
         detector.endlessLoops().forEach(this::report);
+        reportNewRaces(race -> race.summary() + "\n" + race.acceptance());
+    }
+
+    /** Reports the races that the detector has found since the previous call, for a test that has no {@code Sim} to accept them with. */
+    public void reportNewRaces() {
+        reportNewRaces(Race::summary);
+    }
+
+    private void reportNewRaces(Function<Race, String> describe) {
+        Map<String, Listed> added = new TreeMap<>();
         if (!reportsRaces) {
             found.clear();
         }
@@ -102,14 +113,15 @@ public final class RaceCheck implements ThreadClock.Source {
                             .isEmpty()
                     && (isRequested || !race.sides().allMatch(this::isInTestClass))) {
                 boolean isHarmful = race.breaksJdkObject() && race.sides().noneMatch(this::isInTestCode);
-                listed.merge(race.subject(), new Listed(race, isHarmful), Listed::orBetter);
+                added.merge(race.subject(), new Listed(race, isHarmful), Listed::orBetter);
             }
         }
         found.clear();
 
-        for (Listed each : listed.values()) {
+        for (Listed each : added.values()) {
+            listed.merge(each.race.subject(), each, Listed::orBetter);
             // The alarm has no line, so that all races on one field are one finding.
-            String detail = each.race.summary() + "\n" + each.race.acceptance();
+            String detail = describe.apply(each.race);
             Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject());
             if (each.isHarmful) {
                 alarms.raise(GenericCheck.DATA_RACE, alarm);

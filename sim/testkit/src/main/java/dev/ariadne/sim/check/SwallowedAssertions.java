@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -23,6 +24,7 @@ import java.util.function.Predicate;
 final class SwallowedAssertions {
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
+    final HandledAssertions handled = new HandledAssertions();
     private final List<Pending> pending = new ArrayList<>();
 
     /** The retries that are still undecided. */
@@ -56,7 +58,7 @@ final class SwallowedAssertions {
 
     /** Returns whether {@link #escapes} or {@link #seen} can have an effect. It is cheap, because most exceptions are irrelevant. */
     boolean concerns(Throwable thrown) {
-        return thrown instanceof AssertionError || !pending.isEmpty();
+        return thrown instanceof AssertionError || !pending.isEmpty() || !handled.isEmpty();
     }
 
     /** Must be called on the thread in which an exception is leaving a method of the test. */
@@ -129,8 +131,14 @@ final class SwallowedAssertions {
         }
     }
 
+    void forget() {
+        pending.clear();
+        retries.clear();
+    }
+
     /** Reports the first swallowed assertion. It replaces any other violation, which came later and may be its consequence. */
     void report(Alarms alarms) {
+        handled.report(alarms);
         pending.removeIf(each -> each.retry.wasInterrupted());
         if (pending.isEmpty()) {
             return;
@@ -139,7 +147,10 @@ final class SwallowedAssertions {
         String detail = String.format(
                 Locale.ROOT,
                 "%s\nThis assertion failed at %.3f s on %s. The test never saw it, because it went to %s.",
-                String.valueOf(first.assertion.getMessage()).strip(),
+                Objects.requireNonNullElse(
+                                first.assertion.getMessage(),
+                                first.assertion.getClass().getName())
+                        .strip(),
                 first.nanos / 1e9,
                 first.thread,
                 first.caller);

@@ -3,6 +3,8 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Observation;
+import dev.ariadne.sim.check.TestBoundary;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import dev.ariadne.sim.hook.process.ProcessHooks;
@@ -59,7 +61,6 @@ public final class TestMachine {
         this.sim = sim;
         machine = sim.simulator.machine("localhost", classes);
         sim.simulator.testMachine = this;
-        sim.simulator.alarms.settings.useDefaults(false);
         Services.route(machine, new Routing() {
             @Override
             public void beforeUse() {
@@ -130,6 +131,16 @@ public final class TestMachine {
             calls.runPending();
         }
         return false;
+    }
+
+    /**
+     * Applies the checks that wait for the end of a test, in a process that runs several tests. Removes and returns all observations since the previous
+     * call that the run has survived.
+     */
+    public List<Observation> takeObservations() {
+        sim.simulator.participants.workloads.testEnded();
+        sim.simulator.races().reportNewRaces();
+        return TestBoundary.takeObservations(machine);
     }
 
     /** Throws a {@code DeadlockError} if a cycle of waits, or a process whose threads are all blocked, explains why the test has not ended within its time. */
