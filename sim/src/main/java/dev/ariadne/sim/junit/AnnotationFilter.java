@@ -2,19 +2,15 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.junit.launch.CopiedNode;
 import dev.ariadne.sim.junit.launch.JupiterIds;
-import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
-import org.junit.platform.commons.JUnitException;
-import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
- * Finds the tests with {@link SimTest} and {@link OnMachine}. In Jupiter's tree, it replaces their classes with {@link ProxyNode}s. It rejects such
- * tests of other engines, such as JUnit 4 and jqwik, because those would ignore the annotation and run the test unsimulated. The JUnit launcher finds
+ * Finds the tests with {@link SimTest} and {@link OnMachine}. In Jupiter's tree, it replaces their classes with {@link ProxyNode}s. It also
+ * rejects {@link IgnoredAnnotations}. The JUnit launcher finds
  * this filter as a service; tests do not use it directly.
  */
 @Internal
@@ -24,28 +20,11 @@ public final class AnnotationFilter implements PostDiscoveryFilter {
 
     @Override
     public FilterResult apply(TestDescriptor test) {
-        String engine = JupiterIds.engineOf(test.getUniqueId());
-        String kind = test.getUniqueId().getLastSegment().getType();
-        if (engine.equals(JupiterIds.ENGINE)) {
-            if (kind.equals("engine") && !(test instanceof CopiedNode)) {
-                insertProxies(test);
-            }
-        } else if (kind.equals("suite")
-                && AnnotatedTest.elementOf(test) instanceof Class<?> suite
-                && AnnotationSupport.isAnnotated(suite, OnMachine.class)) {
-            throw new JUnitException(suite.getName() + " has @OnMachine, but the tests of a suite would run without a"
-                    + " simulation. Annotate the test classes instead, or use -Dsim.all.");
-        } else if (test.getSource().orElse(null) instanceof MethodSource source) {
-            for (AnnotatedElement element : elementsOf(source)) {
-                for (var annotation : List.of(SimTest.class, OnMachine.class)) {
-                    if (AnnotationSupport.isAnnotated(element, annotation)) {
-                        throw new JUnitException(source.getClassName() + "." + source.getMethodName() + " has @"
-                                + annotation.getSimpleName() + ", but the engine " + engine
-                                + " would run it without a simulation. Make it a JUnit Jupiter test, or remove the"
-                                + " annotation.");
-                    }
-                }
-            }
+        IgnoredAnnotations.check(test);
+        if (JupiterIds.engineOf(test.getUniqueId()).equals(JupiterIds.ENGINE)
+                && test.getUniqueId().getLastSegment().getType().equals("engine")
+                && !(test instanceof CopiedNode)) {
+            insertProxies(test);
         }
         return FilterResult.included(null);
     }
@@ -67,16 +46,5 @@ public final class AnnotationFilter implements PostDiscoveryFilter {
                         && node.mayRegisterTests()
                         && node.getChildren().isEmpty())
                 || node.getChildren().stream().anyMatch(AnnotationFilter::mayBeSimulated);
-    }
-
-    /** Returns the class and the method of a test, as far as they exist. Engines such as Spock and Cucumber report made-up names. */
-    private static List<AnnotatedElement> elementsOf(MethodSource source) {
-        List<AnnotatedElement> elements = List.of();
-        try {
-            elements = List.of(source.getJavaClass());
-            return List.of(source.getJavaClass(), source.getJavaMethod());
-        } catch (JUnitException e) {
-            return elements;
-        }
     }
 }

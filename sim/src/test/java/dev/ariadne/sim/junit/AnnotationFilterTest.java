@@ -9,6 +9,7 @@ import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.EngineDescriptor;
@@ -43,6 +44,56 @@ class AnnotationFilterTest {
                 .hasMessageContaining("has @OnMachine");
         assertThatThrownBy(() -> discover(AnnotatedClass.class.getName(), "a feature name"))
                 .hasMessageContaining("has @OnMachine");
+    }
+
+    /** A Kotest spec has only its class as a source, and registers its tests later. */
+    @Test
+    void annotated_class_with_late_tests_is_rejected_but_an_empty_container_is_not() {
+        assertThatThrownBy(() -> new AnnotationFilter().apply(container(true)))
+                .hasMessageContaining("AnnotatedClass has @OnMachine, but the engine other would run it without");
+        assertThat(new AnnotationFilter().apply(container(false)).included()).isTrue();
+    }
+
+    private static TestDescriptor container(boolean registersTests) {
+        UniqueId id = UniqueId.forEngine("other").append("spec", "name");
+        return new AbstractTestDescriptor(id, "name", ClassSource.from(AnnotatedClass.class)) {
+            @Override
+            public Type getType() {
+                return Type.CONTAINER;
+            }
+
+            @Override
+            public boolean mayRegisterTests() {
+                return registersTests;
+            }
+        };
+    }
+
+    static final class WithoutTest {
+        @OnMachine
+        void forgotten() {}
+    }
+
+    static final class WithoutProperty {
+        @SimProperty
+        void forgotten() {}
+    }
+
+    @Test
+    void annotated_method_that_is_not_a_test_is_rejected() {
+        assertThatThrownBy(() -> select(WithoutTest.class, "false"))
+                .hasMessageContaining("WithoutTest.forgotten has @OnMachine, which has no effect");
+        assertThatThrownBy(() -> select(WithoutProperty.class, "false"))
+                .hasMessageContaining("has @SimProperty, which has no effect without jqwik's @Property");
+        select(WithoutTest.class, "fast"); // another engine may run the method on a machine
+    }
+
+    private static void select(Class<?> type, String all) {
+        LauncherFactory.create()
+                .discover(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(DiscoverySelectors.selectClass(type))
+                        .configurationParameter("sim.all", all)
+                        .build());
     }
 
     @Test
