@@ -21,6 +21,7 @@ public final class Concurrently {
      *     a {@linkplain Workload#expecting declared} exception comes last. A programming error precedes an ordinary failure.
      */
     public static void run(Task... tasks) throws Exception {
+        MachineOnly.check("Concurrently.run");
         CountDownLatch start = new CountDownLatch(1);
         List<FutureTask<?>> results = new ArrayList<>();
         for (Task task : tasks) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 record OpenScript(ScriptRunner runner) implements Workload.Operation {
     @Override
     public void run(String id) throws IOException, InterruptedException {
+        MachineOnly.check("An HttpScript");
         runner.run(id);
     }
 }
