@@ -108,7 +108,7 @@ public final class Machine {
     /**
      * Allows native code from the next start on, in addition to zstd-jni, snappy-java and lz4-java. Allow only code that performs pure computation,
      * because native I/O, clocks and threads bypass the simulation. The system property {@code sim.native} holds a comma-separated list for all
-     * machines.
+     * machines. Known storage engines, such as SQLite and RocksDB, cannot be allowed.
      *
      * @param name a part of a library's file name, such as {@code brotli}, or the name of a function for foreign calls
      */

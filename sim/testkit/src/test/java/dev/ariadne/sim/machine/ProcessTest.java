@@ -51,6 +51,13 @@ class ProcessTest {
     @Test
     void a_native_storage_engine_fails_the_run() {
         assertThat(run("storage").failure()).contains("rocksdbjni", "native I/O", "Mishaps.java:");
+        assertThat(ProgramRun.of(
+                                1,
+                                1,
+                                sim -> sim.server("host", Mishaps.class, "storage")
+                                        .allowNative("rocksdb"))
+                        .failure())
+                .contains("allowNative cannot allow it");
     }
 
     @Test

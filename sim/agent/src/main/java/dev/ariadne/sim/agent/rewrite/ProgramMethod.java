@@ -74,7 +74,8 @@ final class ProgramMethod extends CallRewriter {
                 withRaceReports(
                         new InitializationChecks(
                                 new DynamicCalls(
-                                        new HeapAccesses(next, context.hierarchy()), context.retainingBootstraps()),
+                                        new HeapAccesses(new NativeCallChecks(next, context), context.hierarchy()),
+                                        context.retainingBootstraps()),
                                 context,
                                 access,
                                 method,

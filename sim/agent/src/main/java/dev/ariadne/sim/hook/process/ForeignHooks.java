@@ -65,6 +65,9 @@ public final class ForeignHooks {
             throw guest.refuse(
                     "a native function through a pointer", "Look the function up by name, so that it can be checked.");
         }
+        if (NativeLibraries.isStorage(symbol.library)) {
+            throw NativeLibraries.rejectStorage(guest, "the native function " + symbol.name + " of " + symbol.library);
+        }
         if (!COMPUTE_ONLY.contains(symbol.name)
                 && !guest.allowedNativeCode().contains(symbol.name)
                 && !NativeLibraries.matches(guest.allowedNativeCode(), symbol.library)) {

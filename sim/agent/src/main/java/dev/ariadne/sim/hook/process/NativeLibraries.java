@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.zip.CRC32;
@@ -25,6 +26,8 @@ final class NativeLibraries {
 
     /** Native transports. Their callers fall back to NIO, so rejecting such a library needs no remark. */
     private static final List<String> OPTIONAL_TRANSPORTS = List.of("netty_transport_native_");
+
+    private static final String COPY_PREFIX = "ariadne-native";
 
     private static final MethodHandle LOAD = loadMethod("load0");
     private static final MethodHandle LOAD_BY_NAME = loadMethod("loadLibrary0");
@@ -52,8 +55,7 @@ final class NativeLibraries {
         if (!isAllowed(guest, name)) {
             UnsatisfiedLinkError rejection = reject(guest, "java.lang.System.load", name);
             if (library.isFile() && !matches(OPTIONAL_TRANSPORTS, name)) {
-                // Random parts of the name are masked, because they would produce a different remark for each seed.
-                guest.notChecked("native library " + name.replaceAll("[0-9a-f-]*[0-9]{4,}[0-9a-f-]*", "*")
+                guest.notChecked("native library " + withoutRandomParts(name)
                         + " was not loaded. If it only computes, allow it with Machine.allowNative.");
             }
             throw rejection;
@@ -63,7 +65,8 @@ final class NativeLibraries {
             return;
         }
         try {
-            loadCopy(from, file, Files.readAllBytes(library.toPath()));
+            byte[] content = Files.readAllBytes(library.toPath());
+            loadOnce(from, content, () -> loadTemporary(from, file, content));
         } catch (IOException e) {
             throw (UnsatisfiedLinkError) new UnsatisfiedLinkError("Can't load library: " + file).initCause(e);
         }
@@ -98,7 +101,39 @@ final class NativeLibraries {
     }
 
     private static boolean isAllowed(Guest guest, String fileName) {
-        return matches(COMPUTE_ONLY, fileName) || matches(guest.allowedNativeCode(), fileName);
+        return !isStorage(fileName)
+                && (matches(COMPUTE_ONLY, fileName) || matches(guest.allowedNativeCode(), fileName));
+    }
+
+    static boolean isStorage(String name) {
+        return matches(NATIVE_STORAGE, name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Ends the run unless a machine may call a library that is already loaded. A private copy was checked when a machine loaded it. */
+    static void checkCall(Guest guest, String method, String fileName) {
+        if (fileName.startsWith(COPY_PREFIX) || isAllowed(guest, fileName)) {
+            return;
+        }
+        String call = method + " in the native library " + withoutRandomParts(fileName);
+        throw isStorage(fileName)
+                ? rejectStorage(guest, call)
+                : guest.refuse(
+                        call,
+                        "The test has loaded this library outside its machines, and native I/O would bypass the simulation."
+                                + " If the library only computes, allow it with Machine.allowNative or -Dsim.native.");
+    }
+
+    static Error rejectStorage(Guest guest, String call) {
+        return guest.refuse(
+                call,
+                "The obstacle is native I/O: this library would bypass the simulated disk, so allowNative cannot allow it."
+                        + " Configure a storage engine that is written in Java.");
+    }
+
+    /** Masks the random parts of a library's name, because they would produce a different message for each seed. */
+    private static String withoutRandomParts(String name) {
+        return name.replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "0000")
+                .replaceAll("[0-9a-f-]*[0-9]{4,}[0-9a-f-]*", "*");
     }
 
     static boolean matches(List<String> parts, String fileName) {
@@ -111,11 +146,8 @@ final class NativeLibraries {
     }
 
     private static UnsatisfiedLinkError reject(Guest guest, String call, String name) {
-        if (matches(NATIVE_STORAGE, name)) {
-            throw guest.refuse(
-                    call + " for the native library " + name,
-                    "The obstacle is native I/O: this library would bypass the simulated disk."
-                            + " Configure a storage engine that is written in Java.");
+        if (isStorage(name)) {
+            throw rejectStorage(guest, call + " for the native library " + withoutRandomParts(name));
         }
         return new UnsatisfiedLinkError(
                 "native library " + name + " is not loaded on a simulated machine, because native I/O"
@@ -133,8 +165,24 @@ final class NativeLibraries {
         }
     }
 
-    /** Loads a private copy, because the JVM binds each file to one class loader. */
-    private static void loadCopy(Class<?> from, String file, byte[] content) throws IOException {
+    /** Implements {@code System.load} for a test, outside its machines. */
+    static void loadForTest(Class<?> from, String file) {
+        try {
+            loadOnce(from, Files.readAllBytes(new File(file).toPath()), () -> loadFromHost(LOAD, from, file));
+        } catch (IOException e) {
+            loadFromHost(LOAD, from, file); // throws the JDK's own error
+        }
+    }
+
+    private interface Loading {
+        void run() throws IOException;
+    }
+
+    /**
+     * Loads a library unless its class loader has the same content already. The test and each process may extract a library under new names, and
+     * native methods that are bound to different copies can crash the JVM.
+     */
+    private static void loadOnce(Class<?> from, byte[] content, Loading loading) throws IOException {
         Guest.beginOutside();
         try {
             CRC32 checksum = new CRC32();
@@ -142,7 +190,7 @@ final class NativeLibraries {
             synchronized (LOADED) {
                 List<Long> loaded = LOADED.computeIfAbsent(from.getClassLoader(), loader -> new ArrayList<>());
                 if (!loaded.contains(checksum.getValue())) {
-                    loadTemporary(from, file, content);
+                    loading.run();
                     loaded.add(checksum.getValue());
                 }
             }
@@ -151,6 +199,7 @@ final class NativeLibraries {
         }
     }
 
+    /** Loads a private copy, because the JVM binds each file to one class loader. */
     private static void loadTemporary(Class<?> from, String file, byte[] content) throws IOException {
         if (!LinuxNames.IS_LINUX) {
             throw new UnsatisfiedLinkError(file + " is a library for Linux, which this computer cannot load");
@@ -160,7 +209,7 @@ final class NativeLibraries {
         if (!Arrays.equals(Arrays.copyOf(content, 4), new byte[] {0x7f, 'E', 'L', 'F'})) {
             throw new UnsatisfiedLinkError(file + ": invalid ELF header");
         }
-        Path copy = Files.createTempFile("ariadne-native", ".so");
+        Path copy = Files.createTempFile(COPY_PREFIX, ".so");
         try {
             Files.write(copy, content);
             loadFromHost(LOAD, from, copy.toString());
