@@ -6,10 +6,14 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.Inspection;
 import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.classes.InitHooks;
+import dev.ariadne.sim.hook.classes.InstanceFields;
 import dev.ariadne.sim.hook.classes.StaticFields;
+import dev.ariadne.sim.hook.thread.TestThreads;
+import dev.ariadne.sim.loading.ClassState.Copy;
+import dev.ariadne.sim.loading.ClassState.EnumConstant;
 import dev.ariadne.sim.thread.SimThread;
-import dev.ariadne.sim.thread.WaitingThreads;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,119 +25,69 @@ import org.jspecify.annotations.Nullable;
 /**
  * Initializes the classes of a {@link ProgramSpace} as the JVM would (JVMS 5.5): once, on one thread, while other threads wait.
  *
- * <p>The classes of a test run in several processes at once. Each process then has its own copy of a class's static fields, which is swapped in when
- * the process uses the class. Enums, and classes that the test itself initializes, have one copy that all processes share, because their objects pass
- * between the test and its machines.
+ * <p>The classes of a test run in the test and in several processes at once. Each of them runs a class's initializer, and has its own copy of the
+ * static fields, which is swapped in when it uses the class. Objects pass between the test and its machines, so these rules keep their identities:
+ *
+ * <ul>
+ *   <li>One of the test's {@link OwnClasses} has a single copy if the test initializes it first, so that its fields can collect results.
+ *   <li>An enum has a single set of constants. If it has state and is code under test, each copy includes the fields of those constants.
+ *   <li>A process uses the test's object for each of the {@link Constants}.
+ *   <li>Constants that enter themselves into a table cannot be created again, so their class and the table's class have a single copy.
+ * </ul>
  */
 final class Initializers {
     /** The owner of a copy that exists only because an {@link Inspection} has used a class before the program did. */
     private static final Object INSPECTION = new Object();
 
-    /** The static state of one class in one process. */
-    private static final class Copy {
-        /** The process that owns this copy, or {@link InitHooks#READY} if all processes share it. */
-        final Object owner;
-
-        /** The saved field values of this copy, while the class's fields hold another copy. */
-        @Nullable
-        Object[] saved = {};
-
-        boolean hasFailed;
-
-        Copy(Object owner) {
-            this.owner = owner;
-        }
-    }
-
-    private static final class Entry {
-        final StaticFields fields;
-        final List<Copy> copies = new ArrayList<>(1);
-        final WaitingThreads waiting = new WaitingThreads();
-
-        /** The copy whose values are in the fields. */
-        @Nullable
-        Copy current;
-
-        /** The copy that was current before an inspection initialized a copy of its own. */
-        @Nullable
-        Copy displaced;
-
-        boolean isRunning;
-
-        @Nullable
-        SimThread runner;
-
-        Entry(Class<?> type) {
-            fields = new StaticFields(type);
-        }
-
-        @Nullable
-        Copy find(Object owner) {
-            for (int i = 0; i < copies.size(); i++) {
-                Copy copy = copies.get(i);
-                if (copy.owner == owner || copy.owner == InitHooks.READY) {
-                    return copy;
-                }
-            }
-            return null;
-        }
-
-        void swapIn(Copy copy) {
-            swapOut();
-            fields.restore(copy.saved);
-            fields.mark(copy.owner);
-            current = copy;
-        }
-
-        /** Discards the copy of an inspection. */
-        void endInspection() {
-            swapOut();
-            copies.removeIf(copy -> copy.owner == INSPECTION);
-            if (displaced != null) {
-                swapIn(displaced);
-                displaced = null;
-            }
-        }
-
-        void swapOut() {
-            if (current != null) {
-                current.saved = fields.save();
-                current = null;
-                fields.clear();
-            }
-        }
-    }
-
-    private final Map<Class<?>, Entry> entries = new HashMap<>();
+    private final Map<Class<?>, ClassState> states = new HashMap<>();
+    private final Map<String, ClassState> statesByName = new HashMap<>();
     private final Set<String> sharedEnums = new TreeSet<>();
-    private boolean isPerProcess;
+    private final ClassSource classes;
+    private final Constants constants;
 
-    /** Gives each process its own static state, until the next {@link #reset}. */
-    void separateProcesses() {
-        isPerProcess = true;
+    /** Null if a single process uses the classes. */
+    private @Nullable OwnClasses own;
+
+    Initializers(ClassSource classes) {
+        this.classes = classes;
+        constants = new Constants(classes);
     }
 
-    /** Returns the names of the initialized enums that all processes share. */
+    /** Gives the test and each process their own static state, until the next {@link #reset}. */
+    void separateProcesses(OwnClasses ofTest) {
+        own = ofTest;
+    }
+
+    /** Returns the names of the initialized enums whose state all processes share. */
     List<String> sharedEnums() {
         return List.copyOf(sharedEnums);
     }
 
     /** Returns the number of classes that any process has initialized. */
     synchronized int classes() {
-        return entries.size();
+        return states.size();
     }
 
     StaticFields fields(Class<?> type) {
-        return entry(type).fields;
+        return state(type).fields;
     }
 
-    private synchronized Entry entry(Class<?> type) {
-        Entry entry = entries.get(type);
-        if (entry == null) {
-            entry = new Entry(type);
-            entries.put(type, entry);
+    private synchronized ClassState state(Class<?> type) {
+        ClassState state = states.get(type);
+        if (state == null) {
+            state = new ClassState(type);
+            states.put(type, state);
+            statesByName.put(internalName(type), state);
         }
-        return entry;
+        return state;
+    }
+
+    private synchronized @Nullable ClassState state(String internalName) {
+        return statesByName.get(internalName);
+    }
+
+    private static String internalName(Class<?> type) {
+        return type.getName().replace('.', '/');
     }
 
     /** See {@link dev.ariadne.sim.hook.classes.ProgramLoader#begins}. */
@@ -141,57 +95,89 @@ final class Initializers {
         boolean isInspected = Inspection.isActive();
         SimThread thread =
                 (isInspected ? Inspection.inspected() : Guest.current()) instanceof SimThread current ? current : null;
-        Entry entry = entry(type);
-        while (entry.isRunning && entry.runner != thread && thread != null && !isInspected) {
-            if (entry.runner != null && entry.runner.process() == thread.process()) {
-                entry.waiting.awaitInitializer(thread, type, entry.runner);
+        ClassState state = state(type);
+        if (thread == null && state.current != null && !state.current.hasFailed && TestThreads.includeCurrent()) {
+            return false; // a swap at a moment of real time would disturb the process that is running
+        }
+        while (state.running != null && state.runner != thread && thread != null && !isInspected) {
+            if (state.runner != null && state.runner.process() == thread.process()) {
+                state.waiting.awaitInitializer(thread, type, state.runner);
             } else {
-                entry.waiting.await(thread);
+                state.waiting.await(thread);
             }
         }
-        if (entry.isRunning) {
+        if (state.running != null) {
+            Copy ofTest = thread == null && state.runner != null ? state.find(InitHooks.TEST) : null;
+            state.swapIn(ofTest != null ? ofTest : state.running);
             return false;
         }
-        boolean isOwn = isPerProcess && thread != null && !Enum.class.isAssignableFrom(type);
-        Object owner = isOwn ? Objects.requireNonNull(thread).process() : InitHooks.READY;
-        if (entry.current != null && entry.current.owner == INSPECTION && !isInspected) {
-            entry.endInspection();
+        if (state.current != null && state.current.owner == INSPECTION && !isInspected) {
+            endInspection(state);
         }
-        // The test sees the values of the process that used the class last.
-        Copy copy = thread == null ? entry.current : entry.find(owner);
-        if (copy == null && isInspected) {
+        Copy copy = thread == null ? copyForTest(state) : state.find(thread.process());
+        if (copy != null) {
+            if (copy.hasFailed) {
+                throw new NoClassDefFoundError("Could not initialize class " + type.getName());
+            }
+            state.swapIn(copy);
+            return false;
+        }
+        if (isInspected) {
             // The program must still run the initializer itself, at the same point as in an undisturbed run.
-            if (entry.current != null && entry.current.owner == INSPECTION) {
+            if (state.current != null && state.current.owner == INSPECTION) {
                 return false;
             }
-            entry.displaced = entry.current;
-            owner = INSPECTION;
+            state.displaced = state.current;
         }
-        if (copy == null) {
-            entry.swapOut();
-            if (isPerProcess && type.isEnum()) {
-                sharedEnums.add(type.getName());
+        Copy fresh = new Copy(isInspected ? INSPECTION : ownerOfNewCopy(type, thread));
+        state.swapOut();
+        state.current = fresh;
+        state.copies.add(fresh);
+        state.running = fresh;
+        state.runner = thread;
+        if (thread != null) {
+            thread.countInitializer();
+            RaceHooks.report(RaceHooks.Event.BEGIN_INITIALIZER, type);
+            if (!isInspected) {
+                passSwitchPoint(thread, type);
+                state.swapIn(fresh);
             }
-            entry.current = new Copy(owner);
-            entry.copies.add(entry.current);
-            entry.isRunning = true;
-            entry.runner = thread;
-            if (thread != null) {
-                thread.countInitializer();
-                RaceHooks.report(RaceHooks.Event.BEGIN_INITIALIZER, type);
-                if (!isInspected) {
-                    passSwitchPoint(thread, type);
-                }
-            }
-            return true;
         }
-        if (copy.hasFailed) {
-            throw new NoClassDefFoundError("Could not initialize class " + type.getName());
+        return true;
+    }
+
+    /**
+     * The test sees the values of the process that used a class last, so that it can check them. It keeps its own copy of a library, because the
+     * threads and locks of a process are useless to it.
+     */
+    private @Nullable Copy copyForTest(ClassState state) {
+        Copy ofTest = state.find(InitHooks.TEST);
+        Copy last = state.current;
+        return last != null && (ofTest == null || (!last.hasFailed && isUserCode(state))) ? last : ofTest;
+    }
+
+    private boolean isUserCode(ClassState state) {
+        return SimThread.simulate(() -> classes.isUserCode(internalName(state.type)));
+    }
+
+    private Object ownerOfNewCopy(Class<?> type, @Nullable SimThread thread) {
+        OwnClasses ofTest = own;
+        if (ofTest == null) {
+            return InitHooks.READY;
         }
-        if (copy != entry.current) {
-            entry.swapIn(copy);
+        boolean isShared = Enum.class.isAssignableFrom(type)
+                ? SimThread.simulate(() -> !type.isEnum() || !constants.hasState(type) || ofTest.contain(type))
+                : thread == null && ofTest.contain(type);
+        return isShared ? InitHooks.READY : thread == null ? InitHooks.TEST : thread.process();
+    }
+
+    private static void endInspection(ClassState state) {
+        state.swapOut();
+        state.copies.removeIf(copy -> copy.owner == INSPECTION);
+        if (state.displaced != null) {
+            state.swapIn(state.displaced);
+            state.displaced = null;
         }
-        return false;
     }
 
     private void passSwitchPoint(SimThread thread, Class<?> type) {
@@ -202,38 +188,131 @@ final class Initializers {
         }
     }
 
+    /** See {@link dev.ariadne.sim.hook.classes.ProgramLoader#constant}. */
+    Object constant(Class<?> type, String field, Object fresh) {
+        ClassState state = state(type);
+        Copy copy = state.running;
+        if (copy == null || copy.owner == InitHooks.READY) {
+            return fresh;
+        } else if (fresh instanceof Enum<?> constant && type.isInstance(fresh)) {
+            state.swapIn(copy);
+            return SimThread.simulate(() -> enumConstant(state, constant));
+        } else if (copy.owner == InitHooks.TEST) {
+            state.constantsOfTest.put(field, fresh);
+            return fresh;
+        }
+        Object ofTest = state.constantsOfTest.get(field);
+        return ofTest != null
+                        && ofTest != fresh
+                        && SimThread.simulate(() -> constants.canReplace(type, field, fresh, ofTest))
+                ? ofTest
+                : fresh;
+    }
+
+    /** Returns the first object that was created for an enum constant, with the field values of the given one. */
+    private Object enumConstant(ClassState state, Enum<?> fresh) {
+        if (fresh.ordinal() < state.enumConstants.size()) {
+            EnumConstant first = state.enumConstants.get(fresh.ordinal());
+            first.layout().restore(first.object(), first.layout().save(fresh));
+            return first.object();
+        }
+        InstanceFields layout = constants.graphs.fieldsOf(fresh.getClass()).orElse(null);
+        if (layout != null && fresh.ordinal() == state.enumConstants.size()) {
+            state.enumConstants.add(new EnumConstant(fresh, layout));
+        }
+        return fresh;
+    }
+
     /** See {@link dev.ariadne.sim.hook.classes.ProgramLoader#ended}. */
     void ended(Class<?> type, @Nullable Throwable thrown) {
-        Entry entry = entry(type);
-        Copy copy = Objects.requireNonNull(entry.current, "the initializer has not begun");
-        entry.isRunning = false;
-        entry.runner = null;
-        entry.waiting.wakeAll();
+        ClassState state = state(type);
+        Copy copy = Objects.requireNonNull(state.running, "the initializer has not begun");
+        SimThread thread = state.runner;
+        state.swapIn(copy);
+        state.running = null;
+        state.runner = null;
+        state.waiting.wakeAll();
         RaceHooks.report(RaceHooks.Event.END_INITIALIZER, type);
         if (thrown == null) {
-            entry.fields.mark(copy.owner);
+            state.fields.mark(copy.owner);
+            if (own != null && copy.owner != INSPECTION) {
+                initialized(state, copy, thread);
+            }
             return;
         }
         copy.hasFailed = true;
         if (thrown instanceof Gone) { // the process died, so the next user of a shared copy must start again
-            entry.swapOut();
-            entry.copies.remove(copy);
+            state.swapOut();
+            state.copies.remove(copy);
         }
         Throwables.throwIfInstanceOf(thrown, Error.class);
         throw new ExceptionInInitializerError(thrown);
     }
 
+    private void initialized(ClassState state, Copy copy, @Nullable SimThread thread) {
+        if (state.copies.size() == 1 && (thread == null || state.type.isEnum())) {
+            SimThread.simulate(
+                    () -> shareIfRegistered(state, copy, thread == null ? InitHooks.TEST : thread.process()));
+        }
+        Copy ofTest = state.find(InitHooks.TEST);
+        if (copy.owner == InitHooks.READY) {
+            if (state.type.isEnum()) {
+                sharedEnums.add(state.type.getName());
+            }
+        } else if (thread == null) {
+            state.initialOfTest = state.fields.save();
+        } else if (ofTest != null && !ofTest.hasFailed && isUserCode(state)) {
+            for (String field : state.fields.differences(state.initialOfTest, ofTest.saved)) {
+                thread.notChecked("each process has fresh static state, so it does not see the test's value of "
+                        + state.type.getName() + "." + field + ". If the machine needs that value, assign it there.");
+            }
+        }
+    }
+
+    /** Shares a class that was just initialized for the first time, if a second set of its constants would be distinguishable from the first. */
+    private void shareIfRegistered(ClassState state, Copy copy, Object initializer) {
+        List<Object> registered = new ArrayList<>();
+        if (state.type.isEnum()) {
+            Arrays.stream(state.fields.save()).filter(state.type::isInstance).forEach(registered::add);
+            if (registered.stream()
+                    .anyMatch(constant -> copy.owner != InitHooks.READY
+                            && (((Enum<?>) constant).ordinal() >= state.enumConstants.size()
+                                    || constants.graphs.reaches(constant, List.of(constant))))) {
+                state.share(copy);
+            }
+        } else {
+            state.constantsOfTest.forEach((field, value) -> {
+                if (state.type.isInstance(value) && constants.mayBeRegistered(state.type, field, value)) {
+                    registered.add(value);
+                }
+            });
+            if (registered.size() < 2) {
+                return; // a singleton is not a set of constants, and its class often holds state
+            }
+        }
+        for (String name : constants.usedBy(state.type)) {
+            ClassState table = state(name);
+            Copy ofTable = table == null ? null : table.current;
+            if (table != null
+                    && ofTable != null
+                    && ofTable.owner == initializer
+                    && (table != state || !state.type.isEnum())
+                    && hasTable(table, registered)) {
+                table.share(ofTable);
+                state.share(copy);
+            }
+        }
+    }
+
+    private boolean hasTable(ClassState state, List<Object> registered) {
+        return Arrays.stream(state.fields.save())
+                .anyMatch(value -> value != null && constants.graphs.reaches(value, registered));
+    }
+
     /** Returns all classes to their uninitialized state. */
     synchronized void reset() {
-        isPerProcess = false;
+        own = null;
         sharedEnums.clear();
-        for (Entry entry : entries.values()) {
-            entry.fields.clear();
-            entry.copies.clear();
-            entry.current = null;
-            entry.displaced = null;
-            entry.isRunning = false;
-            entry.runner = null;
-        }
+        states.values().forEach(ClassState::reset);
     }
 }

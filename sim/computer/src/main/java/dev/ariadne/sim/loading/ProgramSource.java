@@ -41,6 +41,7 @@ public final class ProgramSource {
     private final ClassSource classes;
     private final Map<Launched, ClassSource> launched = new ConcurrentHashMap<>();
     private final Map<String, CodeLocation> locations = new ConcurrentHashMap<>();
+    private final Map<String, OwnClasses> ownClasses = new ConcurrentHashMap<>();
     private final boolean reusesClasses = !SimOption.REUSE_CLASSES.value().equals(Optional.of("false"));
     private final SpacePool spaces = new SpacePool(() -> new ProgramSpace(this), ProgramSpace::isLarge);
     final ResourceCache resources;
@@ -171,9 +172,9 @@ public final class ProgramSource {
     }
 
     /** Returns classes for one run of a test, and for the processes that run its code. */
-    public ProgramSpace takeForTest() {
+    public ProgramSpace takeForTest(Class<?> test) {
         ProgramSpace space = forTests.take("");
-        space.separateProcesses();
+        space.separateProcesses(ownClasses.computeIfAbsent(test.getName(), name -> new OwnClasses(test, classes)));
         return space;
     }
 

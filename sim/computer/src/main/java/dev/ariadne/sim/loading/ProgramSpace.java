@@ -42,7 +42,7 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
 
     private final ProgramSource program;
     private final GeneratedClasses generated;
-    private final Initializers initializers = new Initializers();
+    private final Initializers initializers;
     private final DefinedClasses classes;
     private final LauncherLoaders launchers;
     private volatile @Nullable String reuseObstacle;
@@ -54,6 +54,7 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
         super(program.parent());
         this.program = program;
         classes = new DefinedClasses(this, program.classes());
+        initializers = new Initializers(program.classes());
         launchers = new LauncherLoaders(program, classes);
         generated = new GeneratedClasses(this::file, program.reusesClasses());
         setDefaultAssertionStatus(true); // regardless of the JVM's options
@@ -82,8 +83,8 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
     }
 
     /** See {@link Initializers#separateProcesses}. */
-    void separateProcesses() {
-        initializers.separateProcesses();
+    void separateProcesses(OwnClasses ofTest) {
+        initializers.separateProcesses(ofTest);
     }
 
     /** See {@link Initializers#sharedEnums}. */
@@ -127,6 +128,11 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
     @Override
     public boolean begins(Class<?> type) {
         return initializers.begins(type);
+    }
+
+    @Override
+    public Object constant(Class<?> type, String field, Object fresh) {
+        return initializers.constant(type, field, fresh);
     }
 
     @Override

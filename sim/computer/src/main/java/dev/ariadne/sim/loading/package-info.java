@@ -2,6 +2,8 @@
  * Class loading for machines. A {@link dev.ariadne.sim.loading.ProgramSource} reads and rewrites the classes of a program once. Each process gets
  * them from a {@link dev.ariadne.sim.loading.ProgramSpace}, which later processes reuse.
  *
+ * <p>A test and the processes that run its code use one space together. {@code Initializers} gives each of them its own static state.
+ *
  * <p>The JVM does not transform a class that is loaded during another transformation. Rewriting reads other class files, which can load
  * classes of the JDK, so {@code ClassSource} rewrites each class before the JVM defines it.
  *

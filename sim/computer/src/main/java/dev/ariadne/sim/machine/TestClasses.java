@@ -75,7 +75,7 @@ public final class TestClasses implements AutoCloseable {
     /** Loads classes for one run. */
     public static TestClasses of(Class<?> test, RewriteOptions options) {
         Agent.install(); // before ProgramSource is loaded
-        return new TestClasses(ProgramSource.of(test.getClassLoader(), options).takeForTest());
+        return new TestClasses(ProgramSource.of(test.getClassLoader(), options).takeForTest(test));
     }
 
     /** Returns the loader of these classes. */

@@ -32,6 +32,9 @@ public final class MethodCode {
         /** The locals of the stack map frame, with one element for each slot, or null if the instruction has no frame. */
         public @Nullable List<Object> frame;
 
+        /** The local that the instruction reads, or −1. */
+        public int read = -1;
+
         /** The local that the instruction writes, or −1. */
         public int written = -1;
 
@@ -159,6 +162,7 @@ public final class MethodCode {
 
         @Override
         public void visitVarInsn(int opcode, int slot) {
+            next.read = opcode < Opcodes.ISTORE ? slot : -1;
             next.written = opcode >= Opcodes.ISTORE ? slot : -1;
             before(opcode);
         }

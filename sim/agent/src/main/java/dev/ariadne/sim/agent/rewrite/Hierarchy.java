@@ -204,6 +204,17 @@ public final class Hierarchy {
         return info.isInterface && info.fields.containsValue(true) ? InterfaceState.holder(type) : null;
     }
 
+    /** Returns the enum of a program that a class is or extends, or else null. */
+    @Nullable
+    String enumOf(String type) {
+        for (String at = type; at != null && isOfProgram(at); at = info(at).parent) {
+            if ("java/lang/Enum".equals(info(at).parent)) {
+                return isInitialized(at) ? at : null;
+            }
+        }
+        return null;
+    }
+
     /** Whether a method, written {@code run()V}, is native. */
     boolean isNative(String type, String method) {
         return info(type).natives.contains(method);

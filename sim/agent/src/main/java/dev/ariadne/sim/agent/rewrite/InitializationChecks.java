@@ -23,6 +23,8 @@ final class InitializationChecks extends MethodVisitor {
     private final Hierarchy hierarchy;
     private final boolean checksOnEntry;
     private final boolean checksOwnFields;
+    private final boolean checksEnumFields;
+    private final boolean reportsConstants;
     private final boolean hasFrames;
 
     /** The labels at the current position. If a check is inserted between a label and its {@code new} instruction, the label gets a replacement. */
@@ -43,13 +45,14 @@ final class InitializationChecks extends MethodVisitor {
         this.context = context;
         hierarchy = context.hierarchy();
         hasFrames = version >= Opcodes.V1_7;
-        boolean hasCheck = context.shape().hasCheck
-                && !method.equals("<clinit>")
-                && !JacocoProbes.isAdded(method)
-                && !MethodReferences.isGenerated(method);
-        checksOnEntry = hasCheck && ((access & Opcodes.ACC_STATIC) != 0 || method.equals("<init>"));
+        boolean isInitializer = method.equals("<clinit>");
+        boolean hasCheck =
+                context.shape().hasCheck && !JacocoProbes.isAdded(method) && !MethodReferences.isGenerated(method);
+        checksOnEntry = hasCheck && !isInitializer && ((access & Opcodes.ACC_STATIC) != 0 || method.equals("<init>"));
         // After a thread switch, the fields can hold the values of another process.
         checksOwnFields = hasCheck && context.swapsStatics() && !isLean;
+        checksEnumFields = context.shape().isReusable && context.swapsStatics() && !isLean;
+        reportsConstants = checksEnumFields && isInitializer;
     }
 
     @Override
@@ -146,9 +149,30 @@ final class InitializationChecks extends MethodVisitor {
         if (isStatic && hierarchy.isOfProgram(type) && !JacocoProbes.isAdded(name)) {
             String holder = context.shape().isReusable ? hierarchy.holder(type, name) : null;
             target = holder == null ? type : holder;
+            if (reportsConstants && opcode == Opcodes.PUTSTATIC && isOwnConstant(type, name, descriptor)) {
+                reportConstant(target, name, descriptor);
+            }
             checkField(target, name);
+        } else if (!isStatic && checksEnumFields) {
+            String ofEnum = hierarchy.enumOf(type);
+            if (ofEnum != null) {
+                check(ofEnum); // each process has its own values in the fields of an enum's constants
+            }
         }
         super.visitFieldInsn(opcode, target, name, descriptor);
+    }
+
+    private boolean isOwnConstant(String type, String field, String descriptor) {
+        return type.equals(context.name()) && descriptor.length() > 1 && hierarchy.isFinal(type, field);
+    }
+
+    /** Emits code that lets the loader replace the value on the stack. */
+    private void reportConstant(String storage, String field, String descriptor) {
+        super.visitLdcInsn(Type.getObjectType(storage));
+        super.visitLdcInsn(field);
+        Rules.hook("InitHooks.constant")
+                .emitCall(mv, "(Ljava/lang/Object;Ljava/lang/Class;Ljava/lang/String;)Ljava/lang/Object;");
+        super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(descriptor).getInternalName());
     }
 
     private void checkField(String type, String field) {

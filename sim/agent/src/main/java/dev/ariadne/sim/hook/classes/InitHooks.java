@@ -1,6 +1,7 @@
 package dev.ariadne.sim.hook.classes;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.Inspection;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Constructor;
@@ -14,6 +15,9 @@ public final class InitHooks {
     /** Value of {@link ClassShape#STATE} in a class that is initialized for all threads that can reach it. */
     public static final Object READY = new Object();
 
+    /** Value of {@link ClassShape#STATE} in a class that holds the static state of the test itself, which no process sees. */
+    public static final Object TEST = new Object();
+
     private InitHooks() {}
 
     /** Returns whether a class holds the static state of the current process, given the value of its {@link ClassShape#STATE} field. */
@@ -23,7 +27,7 @@ public final class InitHooks {
 
     private static boolean isCurrentProcess(Object state) {
         Guest guest = Guest.current();
-        return guest != null && guest.process() == state;
+        return guest != null ? guest.process() == state : state == TEST && !Inspection.isActive();
     }
 
     static void initialize(Class<?> type) {
@@ -41,6 +45,12 @@ public final class InitHooks {
                 program.initialize(type);
             }
         }
+    }
+
+    /** Called before the static initializer of a test's class assigns a final field. See {@link ProgramLoader#constant}. */
+    public static @Nullable Object constant(@Nullable Object value, Class<?> type, String field) {
+        ProgramLoader program = ProgramLoaders.reuser(type.getClassLoader());
+        return program == null || value == null ? value : program.constant(type, field, value);
     }
 
     /** Called before a static field is accessed by code that did not know the declaring class when it was rewritten. */

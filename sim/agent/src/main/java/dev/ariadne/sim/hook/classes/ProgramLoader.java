@@ -19,6 +19,11 @@ public interface ProgramLoader {
      */
     boolean begins(Class<?> type);
 
+    /** Returns the object to store in a static final field, given the one that the running initializer has created. */
+    default Object constant(Class<?> type, String field, Object fresh) {
+        return fresh;
+    }
+
     /** Records the result of the initializer, and throws what the JVM would throw if the initializer failed. */
     void ended(Class<?> type, @Nullable Throwable thrown);
 

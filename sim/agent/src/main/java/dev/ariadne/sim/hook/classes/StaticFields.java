@@ -4,6 +4,8 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.Privileged;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import jdk.internal.misc.Unsafe;
@@ -38,15 +40,20 @@ public final class StaticFields {
         int index = 0;
         for (String descriptor : descriptors) {
             offsets[index] = StaticOffsets.of(type, names[index], descriptor);
-            sizes[index++] = switch (descriptor.charAt(0)) {
-                case 'Z', 'B' -> Byte.BYTES;
-                case 'C', 'S' -> Short.BYTES;
-                case 'I', 'F' -> Integer.BYTES;
-                case 'J', 'D' -> Long.BYTES;
-                default -> 0;
-            };
+            sizes[index++] = size(descriptor);
         }
         stateOffset = stateOffset(type);
+    }
+
+    /** Returns the size of a primitive type in bytes, and 0 for a reference. */
+    static int size(String descriptor) {
+        return switch (descriptor.charAt(0)) {
+            case 'Z', 'B' -> Byte.BYTES;
+            case 'C', 'S' -> Short.BYTES;
+            case 'I', 'F' -> Integer.BYTES;
+            case 'J', 'D' -> Long.BYTES;
+            default -> 0;
+        };
     }
 
     static long stateOffset(Class<?> type) {
@@ -102,6 +109,17 @@ public final class StaticFields {
         }
     }
 
+    /** Returns the names of the fields that differ between two results of {@link #save}. */
+    public List<String> differences(@Nullable Object[] one, @Nullable Object[] other) {
+        List<String> different = new ArrayList<>();
+        for (int i = 0; i < names.length; i++) {
+            if (sizes[i] == 0 ? one[i] != other[i] : !Objects.equals(one[i], other[i])) {
+                different.add(names[i]);
+            }
+        }
+        return different;
+    }
+
     /** Returns the class to the state that it had before it was initialized. */
     public void clear() {
         for (int i = 0; i < offsets.length; i++) {
@@ -137,19 +155,22 @@ public final class StaticFields {
         }
     }
 
-    /** Returns a reference, or the bits of a primitive as a {@code Long}. */
     private @Nullable Object read(int index) {
-        long offset = offsets[index];
-        return switch (sizes[index]) {
-            case Byte.BYTES -> (Object) (long) UNSAFE.getByte(type, offset);
-            case Short.BYTES -> (Object) (long) UNSAFE.getShort(type, offset);
-            case Integer.BYTES -> (Object) (long) UNSAFE.getInt(type, offset);
-            case Long.BYTES -> (Object) UNSAFE.getLong(type, offset);
-            default -> UNSAFE.getReference(type, offset);
+        return read(type, offsets[index], sizes[index]);
+    }
+
+    /** Returns a reference, or the bits of a primitive as a {@code Long}. */
+    static @Nullable Object read(Object base, long offset, int size) {
+        return switch (size) {
+            case Byte.BYTES -> (Object) (long) UNSAFE.getByte(base, offset);
+            case Short.BYTES -> (Object) (long) UNSAFE.getShort(base, offset);
+            case Integer.BYTES -> (Object) (long) UNSAFE.getInt(base, offset);
+            case Long.BYTES -> (Object) UNSAFE.getLong(base, offset);
+            default -> UNSAFE.getReference(base, offset);
         };
     }
 
-    private static void write(Class<?> base, long offset, int size, @Nullable Object value) {
+    static void write(Object base, long offset, int size, @Nullable Object value) {
         long bits = size == 0 || value == null ? 0 : (Long) value;
         switch (size) {
             case Byte.BYTES -> UNSAFE.putByte(base, offset, (byte) bits);

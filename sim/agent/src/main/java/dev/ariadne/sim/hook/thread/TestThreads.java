@@ -92,6 +92,11 @@ public final class TestThreads {
         }
     }
 
+    /** Returns whether a test has started the current thread outside its machines. Such a thread can run at the same time as a process. */
+    public static boolean includeCurrent() {
+        return find(Thread.currentThread()) != null;
+    }
+
     /** Returns whether a process is adopting the thread. Such a thread already has its own stack and needs no continuation. */
     public static boolean isClaimed(Thread thread) {
         Entry entry = find(thread);
