@@ -23,7 +23,7 @@ public final class DiskFaults {
     private static final long FOREVER = 1L << 60;
 
     /** The metadata calls that give a file a name. */
-    private static final Set<String> FILE_CHANGES = Set.of("create", "link", "rename", "symlink");
+    private static final List<String> FILE_CHANGES = List.of("create", "link", "rename", "symlink");
 
     private final World world;
     private final List<TimedDiskFault> windows = new ArrayList<>();

@@ -9,7 +9,6 @@ import java.util.ListIterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Queue;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ final class Misuse {
     private static final List<Class<?>> CONTAINERS = List.of(Collection.class, Map.class, ListIterator.class);
 
     /** These classes of the JDK work only on data in memory. */
-    private static final Set<String> IN_MEMORY = Set.of(
+    private static final List<String> IN_MEMORY = List.of(
             "java.util.Arrays",
             "java.util.Collections",
             "java.util.ImmutableCollections",
