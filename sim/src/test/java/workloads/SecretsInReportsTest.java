@@ -107,6 +107,8 @@ class SecretsInReportsTest {
                         String all = String.join(
                                 " ", secret("inner"), secret("outer"), System.getenv("OWN"), secret("région/+"));
                         System.clearProperty("inner");
+                        System.getProperties().put("loaded", secret("loaded"));
+                        System.out.println(secret("loaded"));
                         byte[] bytes = all.getBytes(UTF_8);
                         System.out.println(HexFormat.of().formatHex(bytes));
                         Files.write(Path.of("/tmp/copy"), Bytes.concat(new byte[91], bytes, new byte[91]));

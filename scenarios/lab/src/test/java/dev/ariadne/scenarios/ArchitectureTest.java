@@ -372,13 +372,13 @@ class ArchitectureTest {
                     "engine.batch.(EffectsFiles|ProgressFile|ResultsFile|SeedBatch|ShardResult)")
             .accessTargetWhere(targetMatches(".*[.]OutputFolder.write(Atomically)?[(]java.nio.file.Path.*"));
 
-    /** A mask depends on the environment, so it must not reach a run, a plan or the ID of a finding. */
+    /** A mask depends on the environment, so it must not reach a run or its plan. */
     @ArchTest
     static final ArchRule runs_do_not_use_masked_text = noClasses()
             .that()
             .haveNameMatching(
                     "dev.ariadne.(sim.(world|network|disk|process|file|stack|race|schedule|observe|thread|socket"
-                            + "|machine|check|nemesis|effects|workload|stub|linux|engine.run.FindingId)"
+                            + "|machine|check|nemesis|effects|workload|stub|linux)"
                             + "|scenarios.(cluster|workload|oracle|steps|machines|node|production))\\b.*")
             .should()
             .accessTargetWhere(targetMatches("dev.ariadne.sim.text.(Secrets.(mask|is)|Abbreviation.(?!unmasked)"

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.text;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -37,10 +38,10 @@ final class KnownValues {
     private int recentForms;
     private final Set<Value> permanent = new LinkedHashSet<>();
     private final Set<String> readable = new LinkedHashSet<>();
-    private final Index heads = new Index();
+    private final Index heads = new Index(/* isReversed= */ false);
 
     /** Holds the reversed forms, whose beginnings are the ends of the forms. */
-    private final Index tails = new Index();
+    private final Index tails = new Index(/* isReversed= */ true);
 
     /** Adds a value, or marks it as recently used. */
     synchronized void add(Value value, Supplier<Set<String>> forms) {
@@ -110,12 +111,6 @@ final class KnownValues {
                 found.add(new Match(text.length() - tail.end, text.length() - tail.start, tail.value));
             }
         }
-        // The beginning of a URL or of a sentence is no secret, even if a setting begins in the same way.
-        found.removeIf(match -> !match.value.setting.isEmpty()
-                && SecretForms.hasFields(match.value.text)
-                && !heads.forms.containsKey(text.substring(match.start, match.end))
-                && OrdinaryValues.isOrdinary(text.substring(match.start, match.end))
-                && !CredentialSyntax.suggestsCredential(match.value.setting));
         if (levels > 0 && Unescaped.mayHaveEscapes(text)) {
             Unescaped plain = new Unescaped(text);
             if (plain.text.length() < text.length()) {
@@ -141,12 +136,22 @@ final class KnownValues {
 
     /** Finds forms, and the beginnings of forms that have been cut. */
     private static final class Index {
+        private static final String GAP = " ... ";
+
+        /** Thousands of tokens can have the same beginning. Such tokens are long, so a few of their characters reveal little. */
+        private static final int CANDIDATES_MAX = 20;
+
         final TreeMap<String, Value> forms = new TreeMap<>();
 
         /** Has two bits for the hashes of each form's first characters, so that most positions of a text need no search. */
         private final BitSet beginnings = new BitSet();
 
+        private final boolean isReversed;
         private int lengthMax;
+
+        Index(boolean isReversed) {
+            this.isReversed = isReversed;
+        }
 
         void add(String form, Value value) {
             forms.put(form, value);
@@ -170,14 +175,50 @@ final class KnownValues {
                     while (match.length() >= LENGTH_MIN && !forms.containsKey(match) && !isCut(text, start, match)) {
                         match = match.substring(0, match.length() - 1);
                     }
-                    if (match.length() >= LENGTH_MIN) {
-                        Value value = Objects.requireNonNull(forms.ceilingEntry(match))
-                                .getValue();
-                        found.add(new Match(start, start + match.length(), value));
+                    if (match.length() >= LENGTH_MIN && !isOrdinaryBeginning(match)) {
+                        found.add(new Match(
+                                start, start + match.length(), formOf(match).getValue()));
                     }
                 }
             }
+            for (int gap = text.indexOf(GAP); gap >= 0; gap = text.indexOf(GAP, gap + 1)) {
+                findAround(gap, text, found);
+            }
             return found;
+        }
+
+        private Map.Entry<String, Value> formOf(String beginning) {
+            return Objects.requireNonNull(forms.ceilingEntry(beginning));
+        }
+
+        /** The first words of a URL or of a sentence are no secret, even if a setting begins with them. */
+        private boolean isOrdinaryBeginning(String match) {
+            Map.Entry<String, Value> form = formOf(match);
+            String setting = form.getValue().setting;
+            return !setting.isEmpty()
+                    && !form.getKey().equals(match)
+                    && SecretForms.hasFields(form.getKey())
+                    && match.matches(".*\\p{L}{4}.*")
+                    && OrdinaryValues.isOrdinary(isReversed ? reverse(match) : match)
+                    && !CredentialSyntax.suggestsCredential(setting);
+        }
+
+        /** Finds a value whose middle is omitted, and whose beginning is too short to be recognized without its end. */
+        private void findAround(int gap, String text, List<Match> found) {
+            int after = gap + GAP.length();
+            for (int head = LENGTH_MIN / 2; head < LENGTH_MIN && head <= gap; head++) {
+                String beginning = text.substring(gap - head, gap);
+                for (Map.Entry<String, Value> each : Iterables.limit(
+                        forms.subMap(beginning, beginning + '\uffff').entrySet(), CANDIDATES_MAX)) {
+                    String form = each.getKey();
+                    for (int tail = form.length() - head; head + tail >= LENGTH_MIN; tail--) {
+                        if (text.regionMatches(after, form, form.length() - tail, tail)) {
+                            found.add(new Match(gap - head, gap, each.getValue()));
+                            found.add(new Match(after, after + tail, each.getValue()));
+                        }
+                    }
+                }
+            }
         }
 
         private String longestBeginning(String text) {

@@ -83,9 +83,13 @@ public final class Secrets {
         learnSetting(name, value, KNOWN::add);
     }
 
-    /** Learns the system properties of a simulated process. */
+    /** Learns the system properties of a simulated process, except for its command, which reports show. */
     public static void learnSettings(Properties properties) {
-        textsOf(properties).forEach(Secrets::learnSetting);
+        if (properties.getClass() == Properties.class) { // a subclass would run the program's code
+            Map<String, String> texts = textsOf(properties);
+            texts.remove("sun.java.command");
+            texts.forEach(Secrets::learnSetting);
+        }
     }
 
     /** Declares a name that reports need, such as that of a test or a host. If a secret is a part of that name, it is masked only in its place. */

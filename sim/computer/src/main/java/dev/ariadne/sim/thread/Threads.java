@@ -9,6 +9,7 @@ import dev.ariadne.sim.schedule.MachineSites;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.Site;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.Trace;
@@ -403,6 +404,7 @@ public final class Threads {
 
     /** Ends all threads. Each unwinds its own stack, and code that runs during the unwinding has no effect. */
     public void end() {
+        SimThread.simulate(() -> Secrets.learnSettings(owner.properties())); // the program may have added some
         ended = true;
         ready.clear();
         List<SimThread> left = alive();

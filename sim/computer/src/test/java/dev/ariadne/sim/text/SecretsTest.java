@@ -222,6 +222,16 @@ class SecretsTest {
     }
 
     @Test
+    void short_ends_of_a_cut_value_are_masked_together() {
+        Secrets.learnSetting("ARGUMENTS", "test -Dp=Xr0ub4dor#3y -q");
+        String value = "Xr0ub4dor#3y";
+        for (int cut = 3; cut < 9; cut++) {
+            assertThat(starred(value.substring(0, cut) + " ... " + value.substring(cut + 1)))
+                    .isEqualTo("*** ... ***");
+        }
+    }
+
+    @Test
     void property_that_is_set_later_is_masked_by_its_name() {
         System.setProperty("late.value", "Mn4Bv7Cx1Zl8");
         try {
