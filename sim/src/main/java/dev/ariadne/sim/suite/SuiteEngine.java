@@ -50,7 +50,7 @@ public final class SuiteEngine implements TestEngine {
     @Override
     public void execute(ExecutionRequest request) {
         Root root = (Root) request.getRootTestDescriptor();
-        EngineExecutionListener listener = request.getEngineExecutionListener();
+        EngineExecutionListener listener = new MaskingListener(request.getEngineExecutionListener());
         listener.executionStarted(root);
         try {
             OptionCheck.rejectMisspeltNames(

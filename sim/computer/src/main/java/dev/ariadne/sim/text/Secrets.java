@@ -43,7 +43,8 @@ public final class Secrets {
     private static volatile int learnedProperties;
 
     static {
-        KNOWN.keepReadable(System.getProperty("user.dir"));
+        // The properties come first, because a replay copies each from a variable, and must give it the same mask.
+        keepReadable(System.getProperty("user.dir"));
         new TreeMap<>(System.getenv()).forEach((name, value) -> learnSetting(name, value, KNOWN::addPermanently));
     }
 
