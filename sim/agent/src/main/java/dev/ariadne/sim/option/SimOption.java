@@ -34,7 +34,7 @@ public enum SimOption {
             "Limits the CPU time that the JVM spends on each `@SimTest` and its reports. It is also the budget of `hunt`, `reproduce`, `faults` and `requests`, whose default is five minutes."),
     ACCEPT(
             "sim.accept",
-            FLAG,
+            TEXT,
             BATCH,
             "migrate",
             "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`. With `-Dsim.all`, it accepts the [findings of the existing tests](existing-tests.md#accept-known-problems) instead. A value selects only [outdated entries](findings.md#migrate-old-entries), or IDs."),

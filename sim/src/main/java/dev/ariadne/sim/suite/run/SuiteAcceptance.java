@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -26,11 +25,6 @@ public final class SuiteAcceptance {
     private final Options options;
     private final AcceptOption option;
     private final AcceptedEntries entries;
-
-    SuiteAcceptance(boolean acceptsAll) {
-        this(new Options(name -> Optional.ofNullable(System.getProperty(name)))
-                .withDefault(SimOption.ACCEPT, String.valueOf(acceptsAll)));
-    }
 
     SuiteAcceptance(Options options) {
         this(options, BuildTool.top(), BuildTool.withSlashes(BuildTool.top().relativize(BuildTool.module())));
