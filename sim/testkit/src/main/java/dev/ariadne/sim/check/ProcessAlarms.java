@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.hook.AntithesisHooks;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
+import dev.ariadne.sim.hook.thread.FailureHooks;
 import dev.ariadne.sim.machine.Failures;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.ProcessListener;
@@ -169,14 +170,8 @@ final class ProcessAlarms implements ProcessListener {
         Handler handler = Handler.of(thread);
         return (handler == Handler.OWN
                         || (handler == Handler.DEFAULT && thread.owner().runsTestCode()))
-                && Arrays.stream(Stacks.of(thrown)).noneMatch(ProcessAlarms::callsHandler)
+                && process.statics().get(FailureHooks.HANDLER_FAILURE) != thrown
                 && !ProgrammingErrors.isUnintended(thrown, isTestClass.or(thread.owner()::isUserClass));
-    }
-
-    /** No handler receives the exception of a handler. */
-    private static boolean callsHandler(StackTraceElement frame) {
-        return frame.getClassName().equals(Thread.class.getName())
-                && frame.getMethodName().equals("dispatchUncaughtException");
     }
 
     /**

@@ -18,6 +18,9 @@ public final class FailureHooks {
     /** The state of a {@link FutureTask} whose task has thrown. */
     private static final int EXCEPTIONAL = 3;
 
+    /** The key under which a process keeps the latest exception of a handler. No further handler receives such an exception. */
+    public static final String HANDLER_FAILURE = "failure of a handler";
+
     private FailureHooks() {}
 
     /** Replaces {@code Thread.dispatchUncaughtException}. This method never throws, because the JVM would print the exception on the real console. */
@@ -30,6 +33,7 @@ public final class FailureHooks {
             Objects.requireNonNull(thread.getUncaughtExceptionHandler()).uncaughtException(thread, thrown);
         } catch (Throwable fromHandler) {
             if (!(fromHandler instanceof Gone)) {
+                guest.statics().put(HANDLER_FAILURE, fromHandler);
                 guest.uncaught(fromHandler);
             }
         }
