@@ -153,25 +153,9 @@
                   <include>dev.ariadne:ariadne-sim-computer</include>
                   <include>dev.ariadne:ariadne-sim-testkit</include>
                   <include>dev.ariadne:ariadne-sim-engine</include>
-                  <include>org.apache.httpcomponents.*:*</include>
                 </includes>
               </artifactSet>
-              <relocations combine.children="append">
-                <relocation>
-                  <pattern>org.apache.hc</pattern>
-                  <shadedPattern>${module.name}.shaded.hc</shadedPattern>
-                </relocation>
-              </relocations>
               <filters combine.children="append">
-                <filter>
-                  <artifact>org.apache.httpcomponents.*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/**</exclude>
-                    <exclude>org/publicsuffix/**</exclude>
-                    <exclude>**/package-info.class</exclude>
-                    <exclude>**/version.properties</exclude>
-                  </excludes>
-                </filter>
                 <filter>
                   <!-- Keeps the classes that only users refer to. -->
                   <artifact>dev.ariadne:ariadne-sim-*</artifact>

@@ -348,7 +348,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_simulator_prints_only_through_the_console_that_masks_secrets = noneOfTheSimulatorExcept(
                     "text.Console",
-                    "engine.run.(Seed)?Runner",
+                    "engine.run.Runner",
                     "agent..*|hook..*", // these packages lie below the console
                     "machine.Services|kafka.(BrokerMain|TopicReader)", // these classes print on a machine
                     "suite.verdict.PlainJvmMain|linux.process.SyscallLog")

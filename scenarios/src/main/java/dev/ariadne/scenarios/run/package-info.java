@@ -1,7 +1,4 @@
-/**
- * Runs plans of the scenarios and reports their results. Also contains deprecated classes that keep the former class
- * names of the public commands working.
- */
+/** Runs plans of the scenarios and reports their results. */
 @Internal
 @NullMarked
 package dev.ariadne.scenarios.run;

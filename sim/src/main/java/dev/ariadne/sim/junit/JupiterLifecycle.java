@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.harness.Sim;
@@ -7,6 +8,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.text.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,7 +84,7 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
     void publishEntries() {
         List<Map<String, String>> all = new ArrayList<>(entries);
         entries.clear();
-        all.forEach(test.context()::publishReportEntry);
+        all.forEach(entry -> test.context().publishReportEntry(Maps.transformValues(entry, Secrets::mask)));
     }
 
     @Override
@@ -107,7 +109,6 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
         NestedJupiter jupiter = new NestedJupiter(test, id, Map.of(), true);
         latest = jupiter.execution;
         TestMachine host = new TestMachine(sim, TestClasses.defaultOrigin());
-        Simulator.of(sim).alarms().settings.useDefaults(true);
         AtomicBoolean isOver = new AtomicBoolean();
         classes.run(host.machine(), () -> {
             host.enter();

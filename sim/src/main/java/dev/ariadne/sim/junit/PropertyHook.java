@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.junit.launch.MaskedException;
 import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.AfterFailureMode;
@@ -33,7 +34,11 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         if (context.attributes().afterFailure().isEmpty()) {
             context.attributes().setAfterFailure(AfterFailureMode.PREVIOUS_SEED);
         }
-        return search.run(property);
+        PropertyExecutionResult result = search.run(property);
+        return result.throwable()
+                .filter(any -> result.status() == PropertyExecutionResult.Status.FAILED)
+                .map(thrown -> result.mapToFailed(MaskedException.of(thrown)))
+                .orElse(result);
     }
 
     /** The search may execute the property several times, and the other hooks must see only one execution. */

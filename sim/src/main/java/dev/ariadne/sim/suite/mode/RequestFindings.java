@@ -19,7 +19,6 @@ import dev.ariadne.sim.suite.summary.FindingKind;
 import dev.ariadne.sim.suite.summary.SuiteFinding;
 import dev.ariadne.sim.suite.summary.SuiteFinding.Reproduction;
 import dev.ariadne.sim.text.Quantities;
-import dev.ariadne.sim.text.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,7 +63,7 @@ final class RequestFindings {
                 printed.incrementAndGet();
                 List<String> lines = ExploringRun.describe(confirmed, setup, List.of(), Reproduction.of(""))
                         .lines();
-                Progress.print(Secrets.mask(String.join("\n", lines)) + "\n");
+                Progress.print(String.join("\n", lines) + "\n");
             }
             announced.add(anomaly);
         });

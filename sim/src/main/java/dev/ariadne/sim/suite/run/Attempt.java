@@ -8,7 +8,6 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.machine.WayOutError;
 import dev.ariadne.sim.text.Abbreviation;
-import dev.ariadne.sim.text.Secrets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +74,7 @@ public record Attempt(
     }
 
     public static String oneLine(String text) {
-        return Abbreviation.middle(Secrets.mask(text).strip().replaceAll("\\s+", " "), MESSAGE_LENGTH_MAX);
+        return Abbreviation.middle(Abbreviation.oneLine(text), MESSAGE_LENGTH_MAX);
     }
 
     /** Describes the obstacle in full sentences. */

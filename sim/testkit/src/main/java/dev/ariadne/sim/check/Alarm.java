@@ -47,9 +47,4 @@ public final class Alarm extends AssertionError {
         identity = text;
         return this;
     }
-
-    /** Has no effect, and is deleted together with its last call. */
-    Alarm formerlyWarning(String text) {
-        return this;
-    }
 }

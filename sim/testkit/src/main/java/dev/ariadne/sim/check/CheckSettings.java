@@ -17,13 +17,7 @@ public final class CheckSettings {
     final Map<String, Long> ignored = new LinkedHashMap<>();
 
     private boolean isStrict;
-    private boolean hasDefaults = true;
     private boolean isMuted;
-
-    /** Turns the default checks off or on. They are off in an existing test, which must have the result that it has in an ordinary build. */
-    public void useDefaults(boolean areOn) {
-        hasDefaults = areOn;
-    }
 
     /** Turns all optional checks on. */
     public void beStrict() {
@@ -45,9 +39,7 @@ public final class CheckSettings {
     }
 
     public boolean isOn(GenericCheck check) {
-        return check.isOptional
-                ? includesOptionalCases(check)
-                : isRequested(check) || (hasDefaults && isAllowed(check));
+        return check.isOptional ? includesOptionalCases(check) : isAllowed(check);
     }
 
     /** Returns whether a check also reports the cases that are often harmless. */

@@ -232,7 +232,7 @@ final class ProcessAlarms implements ProcessListener {
                         + ". No check knows whether the program needs that task: "
                         + ProgrammingErrors.describe(thrown));
             } else {
-                deadThreads.died(thread, error.isPresent(), new Alarm(detail, stack, thrown).formerlyWarning(note));
+                deadThreads.died(thread, error.isPresent(), new Alarm(detail, stack, thrown));
             }
         }
         return false;

@@ -211,8 +211,6 @@ final class Participants {
     }
 
     void run(@Nullable Faults faults) {
-        sim.simulator.alarms.settings.useDefaults(true);
-
         run(faults, !workloads.names().isEmpty());
         sim.simulator.added.forEach(Resources::checkSockets);
         sim.simulator.stopIfViolated();

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import com.google.common.base.Ascii;
 import dev.ariadne.sim.engine.diagnosis.BatchReports;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Occurrence;
@@ -22,6 +21,7 @@ import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Console;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -182,7 +182,7 @@ final class BatchSearch {
             results.notChecked.addOmission(
                     "The first run does not count, because its learning may have used up a stock,"
                             + " and the same races pass without that learning. It failed with: "
-                            + Ascii.truncate(inconclusive.headline(), NOTICE_WIDTH, "...") + " To replay it: "
+                            + Abbreviation.start(inconclusive.headline(), NOTICE_WIDTH) + " To replay it: "
                             + runner.command(inconclusive, null));
         }
     }
@@ -253,7 +253,7 @@ final class BatchSearch {
         for (Finding finding : results.findings.failing()) {
             if (finding.lacksOwnRun() && !options.isCommandLine() && announced.add(finding.id)) {
                 Console.println(
-                        "  The same run also shows: " + Ascii.truncate(finding.first.summary(), NOTICE_WIDTH, "..."));
+                        "  The same run also shows: " + Abbreviation.start(finding.first.summary(), NOTICE_WIDTH));
             }
         }
     }

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.engine.batch;
 
-import com.google.common.base.Ascii;
 import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.finding.Findings;
 import dev.ariadne.sim.engine.report.CoveragePage.ListedFinding;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +79,7 @@ public record FindingLines(List<ListedFinding> listed, List<String> advice) {
         for (ListedFinding finding : listed) {
             lines.add((lines.isEmpty() ? HEADING : " ".repeat(HEADING.length()))
                     + String.format(Locale.ROOT, "%-8s %-11s  ", finding.label(), finding.id())
-                    + Ascii.truncate(finding.text(), WIDTH, "...")
+                    + Abbreviation.start(finding.text(), WIDTH)
                     + (finding.remarks().isEmpty() ? "" : " (" + finding.remarks() + ")"));
         }
         lines.addAll(advice);

@@ -9,7 +9,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.schedule.Thresholds;
 import dev.ariadne.sim.text.Abbreviation;
-import dev.ariadne.sim.text.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -109,7 +108,7 @@ public final class NotChecked {
     }
 
     private static String describe(Gap gap) {
-        return Abbreviation.middle(Secrets.mask(gap.description()).replaceAll("\\s+", " "), WIDTH);
+        return Abbreviation.middle(Abbreviation.oneLine(gap.description()), WIDTH);
     }
 
     private List<Gap> all() {

@@ -97,11 +97,10 @@ public final class AcceptedFile {
             } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals) && !OLD_HEADER.contains(text)) {
                 comments.add(text);
             } else if (!text.isEmpty() && !text.startsWith("#")) {
-                throw new BadSettingException(
-                        file + ", line " + (index + 1) + ": '" + Abbreviation.middle(Secrets.mask(text), 80)
-                                + "' is not a valid entry. "
-                                + "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
-                                + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
+                throw new BadSettingException(file + ", line " + (index + 1) + ": '" + Abbreviation.middle(text, 80)
+                        + "' is not a valid entry. "
+                        + "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
+                        + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
             }
         }
     }

@@ -13,7 +13,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.Schedule;
-import dev.ariadne.sim.text.Secrets;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class SeedRunner extends Runner {
         super(folder, replay, hang);
         this.test = test;
         this.budget = budget;
-        longSeeds = new LongSeeds(folder.test(), System::nanoTime, line -> System.out.println(line));
+        longSeeds = new LongSeeds(folder.test(), System::nanoTime, Console::println);
     }
 
     /** Turns off the lines about long seeds, for a caller that prints its own progress. */
@@ -69,7 +69,7 @@ public final class SeedRunner extends Runner {
         if (spec.racesIfChecked() && showsProgress) {
             simulator.progress().announceTo(lines -> {
                 if (simulator.racesRequests()) {
-                    System.out.println(folder.test() + ": " + Secrets.mask(String.join(System.lineSeparator(), lines)));
+                    Console.println(folder.test() + ": " + String.join(System.lineSeparator(), lines));
                 }
             });
         }
