@@ -31,7 +31,7 @@ class PropertyStatisticsTest {
         private static void collect(Sim sim) {
             sim.client(host, () -> Thread.sleep(1));
             sim.run();
-            Statistics.collect(Parity.values()[(int) sim.seed() % 2]);
+            Statistics.collect(sim.seed() % 2 == 0 ? Parity.EVEN : Parity.ODD);
         }
 
         @Property(tries = 6)

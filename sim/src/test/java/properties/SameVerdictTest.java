@@ -44,7 +44,8 @@ class SameVerdictTest {
         }
     }
 
-    @SuppressWarnings("ImmutableEnumChecker") // the lambdas have no state
+    @SuppressWarnings({"ImmutableEnumChecker", "AddressSelection"
+    }) // the lambdas have no state, and a machine has one address
     enum Body {
         CORRECT("", sim -> {
             connect(sim, "server");

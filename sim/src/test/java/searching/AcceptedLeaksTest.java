@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An accepted leak covers only the code that has opened its resource. */
 @Tag("live")
 @Tag("rotated")
+@SuppressWarnings({"AddressSelection", "ModifiedButNotUsed"}) // the samples hold sockets to simulated hosts
 class AcceptedLeaksTest {
     private static final String BUGS = "leaks.bugs";
     private static final Launches SAMPLES = new Launches(Samples.class);

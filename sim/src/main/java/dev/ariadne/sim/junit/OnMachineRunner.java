@@ -1,6 +1,5 @@
 package dev.ariadne.sim.junit;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
@@ -153,7 +152,7 @@ final class OnMachineRunner {
         for (int i = 1;
                 i <= FURTHER_SEEDS_MAX && failed.isEmpty() && results.needsMoreSeeds(demand) && !deadline.hasPassed();
                 i++) {
-            RunSpec spec = RunSpec.ofSeed(Iterables.getLast(seeds) + i);
+            RunSpec spec = RunSpec.ofSeed(seeds.get(seeds.size() - 1) + i);
             failed = decide(spec, runner.run(spec), options.shrinkBudget(true));
         }
         return failed;

@@ -1,9 +1,8 @@
 package dev.ariadne.sim.junit;
 
-import com.google.common.collect.Lists;
 import java.lang.reflect.Field;
 import java.util.AbstractMap;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,15 +56,17 @@ final class PropertyStatistics {
         }
     }
 
-    private @Nullable Object @Nullable [] firstCopies(@Nullable Object @Nullable [] given) {
-        return given == null
-                ? null
-                : Arrays.stream(given)
-                        .map(value -> value == null
-                                ? null
-                                : values.computeIfAbsent(
-                                        List.of(value.getClass().getName(), value.toString()), key -> value))
-                        .toArray();
+    /** @param given null for a single null value */
+    private @Nullable Object[] firstCopies(@Nullable Object @Nullable [] given) {
+        List<@Nullable Object> all = new ArrayList<>();
+        for (Object value : given == null ? new Object[1] : given) {
+            all.add(
+                    value == null
+                            ? null
+                            : values.computeIfAbsent(
+                                    List.of(value.getClass().getName(), value.toString()), key -> value));
+        }
+        return all.toArray();
     }
 
     /** Returns the copy of an enum constant that the code of a loader sees now. Returns any other value unchanged. */
@@ -121,7 +122,11 @@ final class PropertyStatistics {
         @Override
         public CoverageChecker checkQuery(Predicate<? super List<?>> query) {
             ClassLoader loader = query.getClass().getClassLoader();
-            return real.checkQuery(given -> query.test(Lists.transform(given, value -> constantIn(loader, value))));
+            return real.checkQuery(given -> {
+                List<@Nullable Object> copies = new ArrayList<>();
+                given.forEach(value -> copies.add(constantIn(loader, value)));
+                return query.test(copies);
+            });
         }
 
         @Override

@@ -210,6 +210,8 @@ final class Initializers {
     }
 
     /** Returns the first object that was created for an enum constant, with the field values of the given one. */
+    @SuppressWarnings({"EnumOrdinal", "GetClassOnEnum"
+    }) // the ordinal identifies a constant, whose own body can have fields
     private Object enumConstant(ClassState state, Enum<?> fresh) {
         if (fresh.ordinal() < state.enumConstants.size()) {
             EnumConstant first = state.enumConstants.get(fresh.ordinal());
@@ -270,6 +272,7 @@ final class Initializers {
     }
 
     /** Shares a class that was just initialized for the first time, if a second set of its constants would be distinguishable from the first. */
+    @SuppressWarnings("EnumOrdinal") // the ordinal identifies a constant
     private void shareIfRegistered(ClassState state, Copy copy, Object initializer) {
         List<Object> registered = new ArrayList<>();
         if (state.type.isEnum()) {

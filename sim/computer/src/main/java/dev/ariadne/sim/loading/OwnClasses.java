@@ -48,7 +48,7 @@ final class OwnClasses {
             return false;
         }
         int nested = type.lastIndexOf('$');
-        return nested > 0 && classes.file(type.substring(0, nested)).isPresent()
+        return (nested > 0 && classes.file(type.substring(0, nested)).isPresent())
                 ? isOwn(type.substring(0, nested))
                 : file != null && location.equals(Optional.of(file.location()));
     }

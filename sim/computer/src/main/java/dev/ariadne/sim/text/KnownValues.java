@@ -242,7 +242,7 @@ final class KnownValues {
 
         /** Adds a character to the last {@link #LENGTH_MIN} characters, of which each has one byte. */
         private static long roll(long last, char next) {
-            return ((last << 8) | (next & 0xff)) & ((1L << 8 * LENGTH_MIN) - 1);
+            return ((last << 8) | (next & 0xff)) & ((1L << (8 * LENGTH_MIN)) - 1);
         }
 
         /** The bits of this hash fit in a processor's cache. */

@@ -169,7 +169,7 @@ public final class CheckFindings {
                 innocent = tried;
             }
         }
-        return Iterables.get(earlier, sufficient, seen.witness());
+        return Objects.requireNonNull(Iterables.get(earlier, sufficient, seen.witness()));
     }
 
     private boolean occursAfter(SelectedTest last, Sighting seen) {

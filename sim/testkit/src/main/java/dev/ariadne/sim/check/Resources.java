@@ -235,8 +235,7 @@ public final class Resources {
             default -> Stream.empty();
         };
         return origins.collect(ImmutableMultiset.toImmutableMultiset()).entrySet().stream()
-                .filter(origin ->
-                        origin.getCount() >= least && !origin.getElement().equals(usage.stack()))
+                .filter(origin -> origin.getCount() >= least && !usage.stack().equals(origin.getElement()))
                 .map(Multiset.Entry::getElement)
                 .toList();
     }

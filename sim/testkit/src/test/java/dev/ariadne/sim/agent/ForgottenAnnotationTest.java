@@ -25,7 +25,7 @@ class ForgottenAnnotationTest {
 
     public static void main(String[] arguments) throws Exception {
         Task script = () -> {
-            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 HttpScript.to("http://127.0.0.1:" + server.getLocalPort())
                         .get("/")
                         .open()

@@ -54,7 +54,7 @@ class ProgramWindowTest {
                 },
                 result -> {});
         for (int i = 1; i < 50; i++) {
-            host.after(i * 20 * MILLI, () -> writer.accept("save"));
+            host.after(i * 20L * MILLI, () -> writer.accept("save"));
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -113,8 +112,8 @@ final class Migration {
                 .anyMatch(entry.id().evidence()::equals);
     }
 
-    private static SortedSet<String> factsOf(Stream<ShownFinding> findings) {
-        SortedSet<String> all = new TreeSet<>();
+    private static Set<String> factsOf(Stream<ShownFinding> findings) {
+        Set<String> all = new TreeSet<>();
         findings.flatMap(finding -> finding.id().facts().stream())
                 .map(Facts::evidence)
                 .forEach(evidence -> FACTS.split(evidence).forEach(all::add));
