@@ -1,6 +1,8 @@
 package dev.ariadne.sim.suite.run;
 
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.run.FailureKind;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.harness.SeedFailure;
@@ -58,10 +60,14 @@ public record Attempt(
 
     /**
      * Returns the ID of a finding that this failure shows. Only the failed statement enters it, because the values in the message of a flaky test
-     * differ between runs.
+     * differ between runs. A failure without a statement, such as a deadlock, contributes its whole ID instead.
      */
     public FindingId findingId(String subject) {
-        return FindingId.of(subject, FindingId.of(cause()).place());
+        FindingId own = FindingId.of(cause());
+        boolean hasStatement = !(cause().where() instanceof Alarm)
+                && !own.facts().orElseThrow().place().isEmpty();
+        return FindingId.of(
+                subject, (hasStatement || subject.equals(AcceptedFile.NO_VERDICT)) ? own.place() : own.toString());
     }
 
     public String headline() {

@@ -131,6 +131,7 @@ public final class AcceptedEntries {
                                 .filter(entry -> isOld(entry) && !isNeeded(entry, shown))
                                 .iterator(),
                         file::commentOf),
+                file::mayPredateFormat3,
                 shown);
     }
 

@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.engine.run.Facts;
 import dev.ariadne.sim.engine.run.FindingId;
 import dev.ariadne.sim.engine.run.OutputFolder;
@@ -19,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,12 +47,15 @@ public final class AcceptedFile {
             # Each entry accepts one finding of a test. Its facts let later versions of Ariadne migrate it.
             """;
 
-    /** The other lines that earlier versions wrote. */
-    private static final Set<String> OLD_HEADER = Set.of(
-            "# Each line accepts one finding of a test. Any other finding still fails that test.",
+    private static final String HEADER_OF_FORMAT_3 =
+            "# Each line accepts one finding of a test. Any other finding still fails that test.";
+
+    private static final Set<String> HEADER_OF_FORMAT_2 = Set.of(
             "# flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.",
-            "# finding: a known bug that a @SimTest finds. Any other finding still fails that test.",
-            "# Version 0.7.0 wrote the entries above. One that accepts a wait also accepts a deadlock before that wait.");
+            "# finding: a known bug that a @SimTest finds. Any other finding still fails that test.");
+
+    /** Begins the line that follows the entries of format 2 in a file of a later format. */
+    private static final String END_OF_FORMAT_2 = "# Version 0.7.0 wrote the entries above.";
 
     private static final String COMMENT = "(?:\\s+#\\s*(?<comment>.*))?";
     private static final Pattern LINE = Pattern.compile("finding\\s+(" + AcceptedFinding.FORMAT + ")" + COMMENT);
@@ -63,6 +68,9 @@ public final class AcceptedFile {
 
     /** The entries with their comments. */
     private final Map<AcceptedFinding, String> entries = new TreeMap<>(Comparator.comparing(AcceptedFinding::toString));
+
+    /** The entries that may be older than version 0.8.0. */
+    private final Set<AcceptedFinding> oldEntries = new HashSet<>();
 
     private final Map<FindingId, Facts> facts = new HashMap<>();
 
@@ -94,7 +102,9 @@ public final class AcceptedFile {
                 add(AcceptedFinding.parse(line.group(1).replaceAll("\\s+", " ")), commentIn(line));
             } else if (old.matches()) {
                 migrate(old);
-            } else if (text.startsWith("#") && HEADER.lines().noneMatch(text::equals) && !OLD_HEADER.contains(text)) {
+            } else if (text.startsWith(END_OF_FORMAT_2)) {
+                oldEntries.addAll(entries.keySet());
+            } else if (text.startsWith("#") && !isHeader(text)) {
                 comments.add(text);
             } else if (!text.isEmpty() && !text.startsWith("#")) {
                 throw new BadSettingException(file + ", line " + (index + 1) + ": '" + Abbreviation.middle(text, 80)
@@ -103,6 +113,25 @@ public final class AcceptedFile {
                         + Joiner.on(", ").join(Qualifier.values()) + ", and in=MODULE:PACKAGE.");
             }
         }
+        boolean hasLaterHeader = lines.contains(HEADER_OF_FORMAT_3)
+                || lines.containsAll(HEADER.lines().toList());
+        if (oldEntries.isEmpty() && (!hasLaterHeader || lines.stream().anyMatch(HEADER_OF_FORMAT_2::contains))) {
+            oldEntries.addAll(entries.keySet());
+        }
+    }
+
+    private static boolean isHeader(String line) {
+        return HEADER.lines().anyMatch(line::equals)
+                || line.equals(HEADER_OF_FORMAT_3)
+                || HEADER_OF_FORMAT_2.contains(line);
+    }
+
+    /** Returns whether an entry without facts may come from version 0.7.0, many of whose IDs have changed. */
+    boolean mayPredateFormat3(AcceptedFinding entry) {
+        return oldEntries.contains(entry)
+                && !entry.isImprecise()
+                && !entry.id().isWildcard()
+                && !facts.containsKey(entry.id());
     }
 
     /** A merge can repeat an entry with another comment. */
@@ -168,11 +197,19 @@ public final class AcceptedFile {
     private String text() {
         StringBuilder text = new StringBuilder(HEADER);
         comments.forEach(comment -> text.append(comment).append('\n'));
-        entries.forEach((entry, comment) -> {
+        append(text, Maps.filterKeys(entries, this::mayPredateFormat3));
+        if (entries.keySet().stream().anyMatch(this::mayPredateFormat3)) {
+            text.append(END_OF_FORMAT_2 + "\n");
+        }
+        append(text, Maps.filterKeys(entries, entry -> !mayPredateFormat3(entry)));
+        return text.toString().replace("\n", lineEnd);
+    }
+
+    private void append(StringBuilder text, Map<AcceptedFinding, String> some) {
+        some.forEach((entry, comment) -> {
             text.append(FINDING + " " + entry + (comment.isEmpty() ? "" : "  # " + comment) + "\n");
             factsOf(entry.id()).ifPresent(own -> text.append(new FactsLine(entry.id(), own).text() + "\n"));
         });
-        return text.toString().replace("\n", lineEnd);
     }
 
     /** Returns the accepted findings of all tests. */

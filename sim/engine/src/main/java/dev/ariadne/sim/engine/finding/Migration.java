@@ -6,8 +6,10 @@ import dev.ariadne.sim.engine.run.FindingId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,9 +29,14 @@ final class Migration {
     /** The entries with their comments. */
     private final Map<AcceptedFinding, String> entries;
 
+    private final Predicate<AcceptedFinding> mayPredateFormat3;
     private final List<ShownFinding> shown;
 
-    Migration(Map<AcceptedFinding, String> entries, List<ShownFinding> shown) {
+    Migration(
+            Map<AcceptedFinding, String> entries,
+            Predicate<AcceptedFinding> mayPredateFormat3,
+            List<ShownFinding> shown) {
+        this.mayPredateFormat3 = mayPredateFormat3;
         this.entries = entries;
         this.shown = shown;
     }
@@ -38,7 +45,15 @@ final class Migration {
     static boolean hasPlaceOf(AcceptedFinding entry, String test, FindingId id) {
         return entry.test().equals(test)
                 && entry.id().place().equals(id.place())
-                && (entry.id().equals(id) || !WITHOUT_PLACE.contains(id.place()));
+                && (entry.id().equals(id) || !WITHOUT_PLACE.contains(id.place()) || isRefinedBy(entry, id));
+    }
+
+    /** Until version 0.8.0, the ID of a flaky test had only the first part of its failure's ID, even if that failure had no statement. */
+    private static boolean isRefinedBy(AcceptedFinding entry, FindingId id) {
+        return id.facts()
+                .flatMap(facts -> FindingId.parse(facts.evidence()))
+                .map(failure -> FindingId.of(AcceptedFile.FLAKY, failure.place()))
+                .equals(Optional.of(entry.id()));
     }
 
     /** Returns the entries that may stand for a finding. */
@@ -60,7 +75,7 @@ final class Migration {
     /** Returns the candidates that no finding can match any longer, so that replacing them loses nothing. */
     List<AcceptedFinding> outdatedFor(ShownFinding finding) {
         return candidatesFor(finding).stream()
-                .filter(entry -> entry.isImprecise() || hasOrigins(finding))
+                .filter(entry -> entry.isImprecise() || hasOrigins(finding) || isRefinedBy(entry, finding.id()))
                 .filter(entry -> fits(entry, finding) || !fitsRival(entry, finding))
                 .toList();
     }
@@ -70,8 +85,14 @@ final class Migration {
             return false;
         } else if (entry.isImprecise()) {
             return true;
+        } else if (hasOrigins(finding)) {
+            return namesResourcesOf(entry, finding);
         }
-        return hasOrigins(finding) ? namesResourcesOf(entry, finding) : !describesOtherBug(entry, finding);
+        // No other ID of version 0.8.0 has changed, so a different one belongs to another bug unless the message is the
+        // same.
+        return (mayPredateFormat3.test(entry) || isRefinedBy(entry, finding.id()))
+                ? !describesOtherBug(entry, finding)
+                : fits(entry, finding);
     }
 
     private boolean isOnlyChoice(AcceptedFinding entry, ShownFinding finding) {

@@ -16,6 +16,7 @@
  * <ol>
  *   <li>Version 0.6.0 wrote no scope, and its IDs hash only the wording of a failure. Such an entry accepts nothing, unless it is a wildcard.
  *   <li>Version 0.7.0 added the scope and the evidence. Its lines for existing tests ({@code flaky}, {@code no-verdict}) are read as wildcards.
+ *       A later file lists the remaining entries of this format above a comment that names that version.
  *   <li>Version 0.8.0 wrote a {@code finding} line for every kind of test.
  *   <li>The current format adds a line with the facts of each ID: {@code # format 4, facts of ID: JSON}. The JSON object has the strings {@code
  *       check}, {@code place} and {@code evidence}, and for a leak the array {@code origins}. If the failure's message has a secret, the place and the
@@ -34,6 +35,8 @@
  *   <li>a finding without a fault, if the entry has {@code after-faults};
  *   <li>a leak of other resources than those from which the entry's ID was computed;
  *   <li>a finding with another message than that in the entry's generated comment, unless the entry has format 1;
+ *   <li>any other finding whose message is not in the comment, if the entry has format 3. Only the IDs of leaks, and those of flaky tests whose
+ *       failure has no statement, have changed since then;
  *   <li>any of several findings that compete for one entry, or a finding for which several entries compete, unless a comment decides that.
  * </ul>
  */

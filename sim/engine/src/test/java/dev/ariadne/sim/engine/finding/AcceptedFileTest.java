@@ -57,9 +57,10 @@ class AcceptedFileTest {
                 # Each entry accepts one finding of a test. Its facts let later versions of Ariadne migrate it.
                 # Ticket 7
                 # not-simulated a.JniTest#loads  # It calls a native method.
+                finding requests 3fa2c1-9b0e in=shop  # Wrong data
+                # Version 0.7.0 wrote the entries above.
                 finding a.ATest#rare 41a24b-*  # found by a hunt
                 finding a.MailTest#* 13953b-*
-                finding requests 3fa2c1-9b0e in=shop  # Wrong data
                 """);
         assertThat(new AcceptedFile(top).findings()).isEqualTo(before);
     }

@@ -75,6 +75,7 @@ class MigrationTest {
             the rest has one choice     | p/one # Check at T.java:5: p/b; p/two  | p/a p/b | p/a p/b | ''
             comment names another bug   | p/old in=m # Check at T.java:5: p/lost | p/a     | ''      | p/old
             finding needs no fault      | p/old after-faults in=m                | p/a     | ''      | p/old
+            flaky with a deadlock       | flaky/0a0b0c in=m # SHOP-7 | flaky/0a0b0c-0001 | flaky/0a0b0c-0001 | ''
             flaky at another statement  | flaky/old in=m                         | flaky/a | ''      | flaky/old
             """)
     void migration_accepts_only_certain_successors(
@@ -107,6 +108,22 @@ class MigrationTest {
 
         assertThat(entryOf(id("p/a"))).endsWith(" after-faults ends-every-run in=m  # SHOP-7 # \"urgent\"");
         assertThat(entryOf(id("p/old"))).isEmpty();
+    }
+
+    @Test
+    void only_an_entry_of_version_0_7_0_passes_to_a_finding_with_an_unknown_message() throws IOException {
+        Files.write(
+                top.resolve(AcceptedFile.NAME),
+                List.of(
+                        "# Each line accepts one finding of a test. Any other finding still fails that test.",
+                        "finding T.x " + id("p/old") + " in=m  # SHOP-7",
+                        "# Version 0.7.0 wrote the entries above. One that accepts a wait also accepts a deadlock.",
+                        "finding T.x " + id("q/fixed") + " in=m  # SHOP-8"));
+        entries("true").save(shown("r/a"), shown("r/a")); // a rewrite must keep the age of each entry
+        List<ShownFinding> shown = shown("p/a q/a");
+        AcceptedEntries migrating = entries("migrate");
+        assertThat(shown).filteredOn(each -> migrating.accepts(each, shown)).isEqualTo(shown("p/a"));
+        assertThat(entries("false").needsMigration(shown.get(1), shown)).isFalse();
     }
 
     @Test
