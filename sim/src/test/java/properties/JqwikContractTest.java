@@ -165,6 +165,11 @@ class JqwikContractTest {
             Calls.ALL.add(context.testInstance());
             return next.execute(parameters);
         }
+
+        @Override
+        public int aroundTryProximity() {
+            return -50;
+        }
     }
 
     static class Invoking implements InvokePropertyMethodHook {
@@ -261,6 +266,27 @@ class JqwikContractTest {
     @ValueSource(strings = {"inspecting", "invoking"})
     void a_hook_that_needs_the_instance_is_rejected(String name) {
         assertThat(failure(Hooks.class, name)).contains("each run of a @SimProperty creates its own instance");
+    }
+
+    static class Collecting extends Sample {
+        private final List<Integer> lost = new ArrayList<>();
+
+        @Property(tries = 3)
+        @SimProperty
+        void property(Sim sim, @ForAll int input) {
+            lost.add(input);
+            sim.runFor(ofSeconds(1));
+        }
+
+        @AfterProperty
+        void check() {
+            assertThat(lost).isEmpty();
+        }
+    }
+
+    @Test
+    void a_final_check_of_the_instance_is_rejected() {
+        assertThat(failure(Collecting.class, "property")).contains("the @AfterProperty method check uses the instance");
     }
 
     static class Values extends Sample {

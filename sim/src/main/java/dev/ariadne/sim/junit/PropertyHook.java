@@ -49,34 +49,18 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
 
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor unused, List<Object> parameters) {
-        return search().attempt(context, parameters);
+        return Store.<PropertySearch>get(PropertySearch.class).get().attempt(context, parameters);
     }
 
+    /** {@link TryHooks} runs all other hooks. */
     @Override
     public int aroundTryProximity() {
-        return InnerHooks.PROXIMITY;
+        return Integer.MIN_VALUE;
     }
 
     /** Supplies a placeholder, because each run passes its own {@code Sim}. */
     @Override
     public Optional<ParameterSupplier> resolve(ParameterResolutionContext parameter, LifecycleContext context) {
         return parameter.parameter().getType() == Sim.class ? Optional.of(any -> Simulator.open(0)) : Optional.empty();
-    }
-
-    private static PropertySearch search() {
-        return Store.<PropertySearch>get(PropertySearch.class).get();
-    }
-
-    /** Shows the search the result of each try after all other hooks have run. */
-    static final class Outermost implements AroundTryHook {
-        @Override
-        public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor hooks, List<Object> parameters) {
-            return search().performTry(() -> hooks.execute(parameters));
-        }
-
-        @Override
-        public int aroundTryProximity() {
-            return Integer.MIN_VALUE;
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.rewrite.InstanceUse;
+import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.UnfinishedWork;
@@ -10,6 +11,7 @@ import dev.ariadne.sim.nemesis.Knob;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.List;
+import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.lifecycle.BeforeProperty;
@@ -34,6 +36,13 @@ final class PropertyLifecycle implements TestRuns.Lifecycle {
         this.type = type;
         this.method = method;
         this.jqwik = jqwik;
+        for (Method each : setUp(type, AfterProperty.class)) {
+            if (InstanceUse.hasFields(type) && InstanceUse.usesThis(each)) {
+                throw new BadSettingException(method.getName() + ": the @AfterProperty method " + each.getName()
+                        + " uses the instance of the test, but each run of a @SimProperty creates its own instance."
+                        + " Use @BeforeTry and @AfterTry instead.");
+            }
+        }
         instanceSetUp = setUp(type, BeforeProperty.class).stream()
                 .filter(InstanceUse::usesThis)
                 .toList();

@@ -37,7 +37,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
@@ -57,7 +56,7 @@ final class PropertySearch {
     private final Class<?> type;
     private final JqwikEngine jqwik;
     private final PropertyStatistics statistics = new PropertyStatistics();
-    private final InnerHooks hooks;
+    private final TryHooks hooks;
     private final PropertyInput input;
     private final PropertyLifecycle lifecycle;
     private final SeedRunner runner;
@@ -91,7 +90,7 @@ final class PropertySearch {
                     + ": a @SimProperty must have a parameter of type Sim, and must not be in an inner class");
         }
         jqwik = new JqwikEngine(context);
-        hooks = new InnerHooks(type, method);
+        hooks = new TryHooks(type, method);
         input = new PropertyInput(method);
         lifecycle = new PropertyLifecycle(type, method, jqwik);
         Intensity intensity = Intensity.ofAnnotation(false).with(options);
@@ -155,7 +154,7 @@ final class PropertySearch {
     }
 
     /** Performs a try with all its hooks, and records its runs. */
-    TryExecutionResult performTry(Supplier<TryExecutionResult> withHooks) {
+    TryExecutionResult attempt(TryLifecycleContext context, List<Object> parameters) {
         boolean hasHung =
                 failed != null && failed.result instanceof RunResult.Hung; // each further hang would take as long
         if (options.isReplay() || hasHung || (isRepeating && !isShrinking && isOver())) {
@@ -165,7 +164,7 @@ final class PropertySearch {
         current.clear();
         TryExecutionResult result;
         try {
-            result = withHooks.get();
+            result = hooks.around(context, this::simulate, parameters);
         } catch (RuntimeException | AssertionError thrown) {
             result = RunResult.isAssumption(thrown)
                     ? TryExecutionResult.invalid(thrown)
@@ -189,11 +188,6 @@ final class PropertySearch {
         } else if (results.add(RunSpec.ofSeed(seed), run.result).isPresent() && failed == null) {
             failed = run;
         }
-    }
-
-    /** Runs the inner hooks and the simulation. */
-    TryExecutionResult attempt(TryLifecycleContext context, List<Object> parameters) {
-        return hooks.around(context, this::simulate, parameters);
     }
 
     private TryExecutionResult simulate(List<Object> parameters) {

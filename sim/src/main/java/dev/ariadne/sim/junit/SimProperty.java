@@ -27,5 +27,4 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @AddLifecycleHook(PropertyHook.class)
-@AddLifecycleHook(PropertyHook.Outermost.class)
 public @interface SimProperty {}

@@ -3,6 +3,7 @@ package dev.ariadne.sim.agent.rewrite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,16 @@ public final class InstanceUse extends ClassVisitor {
     private InstanceUse(Method method) {
         super(Opcodes.ASM9);
         this.method = method;
+    }
+
+    /** Returns whether the objects of a class have any state. */
+    public static boolean hasFields(Class<?> type) {
+        for (Field field : type.getDeclaredFields()) {
+            if (!Modifier.isStatic(field.getModifiers())) {
+                return true;
+            }
+        }
+        return type.getSuperclass() != null && hasFields(type.getSuperclass());
     }
 
     /** Returns true if the class has no file. */

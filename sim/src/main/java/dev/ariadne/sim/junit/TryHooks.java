@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import com.google.common.collect.Lists;
 import com.google.common.reflect.Reflection;
+import dev.ariadne.sim.agent.rewrite.InstanceUse;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.AroundTryHook;
 import net.jqwik.api.lifecycle.InvokePropertyMethodHook;
 import net.jqwik.api.lifecycle.LifecycleHook;
@@ -29,13 +31,10 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * The hooks of a property that jqwik would run inside {@link PropertyHook}. That hook cannot continue jqwik's chain, because the next link calls the
- * {@code @BeforeTry} and {@code @AfterTry} methods on an instance that no run uses. This class therefore finds the hooks by jqwik's rules, and runs them.
+ * The hooks around the tries of a property. {@link PropertyHook} cannot continue jqwik's chain, because one link calls the {@code @BeforeTry} and
+ * {@code @AfterTry} methods on an instance that no run uses. This class therefore finds the other hooks by jqwik's rules, and runs them.
  */
-final class InnerHooks {
-    /** Lies just outside jqwik's hook for {@code @BeforeTry}. */
-    static final int PROXIMITY = -11;
-
+final class TryHooks {
     /** The distances from the property to the element that has registered a hook. */
     private static final int METHOD = 0;
 
@@ -48,7 +47,7 @@ final class InnerHooks {
     private final List<AroundTryHook> hooks = new ArrayList<>();
 
     /** @throws BadSettingException if a hook would replace the instance or the call, which belong to a run */
-    InnerHooks(Class<?> type, Method method) {
+    TryHooks(Class<?> type, Method method) {
         this.method = method;
         ServiceLoader.load(LifecycleHook.class).forEach(hook -> register(hook, PropagationMode.NOT_SET, ENGINE));
         registerAll(type, CLASS);
@@ -56,7 +55,13 @@ final class InnerHooks {
         for (LifecycleHook hook : applicable.values()) {
             if (hook instanceof InvokePropertyMethodHook || hook instanceof ProvidePropertyInstanceHook) {
                 throw rejection(hook, "replaces the instance of the test or the call of its method");
-            } else if (hook instanceof AroundTryHook each && each.aroundTryProximity() >= PROXIMITY) {
+            } else if (hook instanceof AroundTryHook each) {
+                if (hook instanceof AroundPropertyHook && InstanceUse.hasFields(hook.getClass())) {
+                    throw new BadSettingException(
+                            method.getName() + ": a @SimProperty has a second instance of the hook "
+                                    + hook.getClass().getName()
+                                    + " for its tries. Keep the hook's state in a Store instead of its fields.");
+                }
                 hooks.add(each);
             }
         }
