@@ -34,6 +34,7 @@ import org.junit.platform.engine.support.descriptor.EngineDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -66,6 +67,11 @@ final class Discovery {
 
     /** Returns the tests that the selectors name, even if the build has not selected them. */
     static List<SelectedTest> find(List<DiscoverySelector> selectors, Map<String, String> parameters) {
+        return find(selectors, parameters, List.of());
+    }
+
+    static List<SelectedTest> find(
+            List<DiscoverySelector> selectors, Map<String, String> parameters, List<PostDiscoveryFilter> filters) {
         EngineDescriptor root = new EngineDescriptor(UniqueId.forEngine(TestNode.ENGINE_ID), TestNode.ENGINE_ID);
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors)
@@ -74,6 +80,12 @@ final class Discovery {
                 .configurationParameter("junit.platform.discovery.issue.failure.phase", "execution")
                 .build();
         new Discovery(request, root, new Catalog()).run(List.of());
+        root.getDescendants().stream()
+                .filter(node -> node.getChildren().isEmpty())
+                .filter(node ->
+                        filters.stream().anyMatch(filter -> filter.apply(node).excluded()))
+                .toList()
+                .forEach(TestDescriptor::removeFromHierarchy);
         return TestNode.testsBelow(root);
     }
 

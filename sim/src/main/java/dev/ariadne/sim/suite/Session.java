@@ -151,9 +151,11 @@ public final class Session implements LauncherSessionListener {
                 .flatMap(jvm -> jvm.tests().stream())
                 .map(TestResult::key)
                 .collect(Collectors.toSet());
+        SurefireFork fork = SurefireFork.current();
         return BuildFolder.ofMaven().isPresent()
-                && SurefireFork.distributedClasses().stream()
-                        .map(name -> Discovery.find(List.of(DiscoverySelectors.selectClass(name)), used.parameters))
+                && fork.distributedClasses().stream()
+                        .map(name -> Discovery.find(
+                                List.of(DiscoverySelectors.selectClass(name)), used.parameters, fork.tagFilters()))
                         .anyMatch(tests -> !tests.isEmpty()
                                 && tests.stream().map(SelectedTest::key).noneMatch(reported::contains));
     }

@@ -128,7 +128,8 @@ public final class CheckFindings {
     }
 
     private Optional<Shown> show(Sighting seen, SelectedTest test, Setup setup, int seeds) {
-        if (settings.deadline.hasPassed()) {
+        // In the mode for requests, only these runs show that the test itself has caused the finding.
+        if (settings.deadline.hasPassed() && settings.mode != Mode.REQUESTS) {
             return Optional.empty();
         }
         SimulatedTests simulation = new SimulatedTests(setup, test, settings);
