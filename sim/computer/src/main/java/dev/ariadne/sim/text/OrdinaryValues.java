@@ -16,7 +16,7 @@ final class OrdinaryValues {
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,11}");
 
     private static final Pattern PATH = Pattern.compile("([A-Za-z]:|~|\\.{1,2})?[/\\\\][\\p{L}\\d_. -]+([/\\\\:;]|$)");
-    private static final Pattern BASE64 = Pattern.compile("/(?![A-Z]?[a-z]{3,}(/|$))[A-Za-z\\d+/]+=*");
+    private static final Pattern BASE64 = Pattern.compile("/(?![A-Z]?[a-z]{3,}(/|$))[\\w+/-]+=*");
     private static final Pattern CLASS = Pattern.compile("([a-z][a-z\\d_]*+\\.){2,}+[A-Z][\\w$]*");
     private static final Pattern PHRASE = Pattern.compile("[\\p{L}\\d _,-]+");
 
@@ -27,7 +27,10 @@ final class OrdinaryValues {
     private static final Pattern ABBREVIATION = Pattern.compile("[a-z\\d]{1,5}|[A-Z][a-z\\d]{0,4}|[A-Z\\d]{1,5}");
 
     /** Matches a package or a product whose name cannot be pronounced. */
-    private static final Pattern NAME = Pattern.compile("[A-Z]?[a-z]{1,15}\\d{0,2}|[a-z]+4j\\d?");
+    private static final Pattern NAME = Pattern.compile("[A-Z]?[a-z]{1,9}\\d{0,2}|[a-z]+4j\\d?");
+
+    /** Matches a token in which a letter follows a digit. A name has at most one, whereas a key in short groups has several. */
+    private static final Pattern MIXED = Pattern.compile(".*\\d\\p{L}.*");
 
     private static final Pattern WORD = Pattern.compile("\\p{Lu}?[\\p{L}&&\\P{Lu}]+|\\p{Lu}+(?!\\p{Ll})");
 
@@ -49,11 +52,12 @@ final class OrdinaryValues {
 
     /** Returns whether a text has only words, abbreviations and numbers between its punctuation. */
     static boolean isReadable(String text) {
-        return tokens(text)
-                .allMatch(token -> NUMBER.matcher(token).matches()
-                        || ABBREVIATION.matcher(token).matches()
-                        || NAME.matcher(token).matches()
-                        || 4 * lettersInWords(token) >= 3 * token.length());
+        return tokens(text).filter(MIXED.asMatchPredicate()).distinct().count() <= 1
+                && tokens(text)
+                        .allMatch(token -> NUMBER.matcher(token).matches()
+                                || ABBREVIATION.matcher(token).matches()
+                                || NAME.matcher(token).matches()
+                                || 4 * lettersInWords(token) >= 3 * token.length());
     }
 
     /** A key in Base64 can also begin with a slash, but hardly with a folder such as {@code /tmp/}. */

@@ -122,7 +122,7 @@ public final class Secrets {
     private static Set<String> formsOf(String name, String value) {
         Set<String> forms = new LinkedHashSet<>();
         if (!OPTIONS.contains(name) && !PUBLIC.matcher(name).matches()) {
-            boolean isPassword = CredentialSyntax.suggestsPassword(name) && !value.matches("(?s).*[./\\\\].*");
+            boolean isPassword = CredentialSyntax.suggestsPassword(name) && !OrdinaryValues.isPathOrClass(value);
             forms.addAll(SecretForms.ofSetting(value, isPassword || !OrdinaryValues.isOrdinary(value)));
         }
         CredentialSyntax.valuesIn(name.matches("(OLD)?PWD") ? "" : name, value)

@@ -130,6 +130,11 @@ class SecretsTest {
                 "/r8Kd02LxQw7/Vb52n9RwHs63c1Yp+a==",
                 "SG.u7Hq2Lx9Tz.Bv4Nc8Km1Wd6Rf3Yp",
                 "admin:opensesame",
+                "7KQ2M.X9D4F.P3W8Z.R6T1B",
+                "k9x2m.q7w4z",
+                "s.qzkxvbwmtrpljd",
+                "https://push.test/qzkxvbwmtrplj",
+                "/k9Zq-X7pLm2_vB8/Tn4Rw6YcD1",
                 "größe-Ünï-42x7ß",
                 "https://hooks.chat.test/services/T0A1B2C3D/m4Xc7Vn1Qa8Zs5Dw"
             })
@@ -185,12 +190,19 @@ class SecretsTest {
                 "org.springframework.boot.logging.log4j2.Log4J2LoggingSystem",
                 "com.acme.OrderServiceIntegrationTest$WhenEmpty",
                 "target/test-classes:target/classes",
-                "/home/runner/work/_temp/set_env_0b7e1f6a-52c3:/root/.gradle/9f86d081884c7d65/a.jar",
+                "/home/runner/work/_temp/set_env_6c1d9e42-a7f0:/root/.gradle/3b58e7a10cd942f6/a.jar",
                 "C:\\Users\\runneradmin\\AppData\\Local\\Temp\\junit8812734"
             })
     void ordinary_value_of_a_setting_stays_readable(String value) {
         Secrets.learnSetting("CACHE_KEY", value);
         assertThat(Secrets.isIn("with " + value)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Summer.2024", "Xk9p2/Qm4zt", "correct.horse.battery.staple"})
+    void password_that_resembles_a_host_or_a_relative_path_is_masked(String value) {
+        Secrets.learnSetting("DB_PASSWORD_PROD", value);
+        assertThat(starred("with " + value + " here")).isEqualTo("with *** here");
     }
 
     @Test
