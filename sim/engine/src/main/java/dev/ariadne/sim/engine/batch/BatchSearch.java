@@ -102,7 +102,7 @@ final class BatchSearch {
                             && (!hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent()))))
                     .run(options.threads(), sources::newTrace);
             repeatFirstRun();
-            search.startingWhile(() -> (!time.isUp() || (lacksFaults && sources.sweep.lacksTrials())) && !isStopped)
+            search.startingWhile(() -> (!time.isUp() || needsRunsForVerdict()) && !isStopped)
                     .run(options.threads(), sources::newTrace);
         }
         progress.clear();
@@ -118,6 +118,11 @@ final class BatchSearch {
                             && selection.count() >= declaredSeeds);
         }
         return results;
+    }
+
+    /** No deadline prevents the runs on which the verdict depends. */
+    private boolean needsRunsForVerdict() {
+        return (lacksFaults && sources.sweep.lacksTrials()) || sources.threads.hasUndecidedFailure();
     }
 
     /**

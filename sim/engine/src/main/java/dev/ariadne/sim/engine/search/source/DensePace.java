@@ -38,6 +38,7 @@ final class DensePace {
 
     private final List<Long> seeds;
     private final Queue<RunSpec> due = new ArrayDeque<>();
+    private final List<RunSpec> running = new ArrayList<>();
     private final List<RunSpec> runningProbes = new ArrayList<>();
 
     /** The replays of the runs whose failures wait for the decision. */
@@ -64,12 +65,22 @@ final class DensePace {
         return !due.isEmpty();
     }
 
+    /** Returns whether a tolerated failure may still become a finding. */
+    boolean isUndecided() {
+        return hasNext() || !running.isEmpty();
+    }
+
     RunSpec next() {
+        running.add(due.element());
         return due.remove();
     }
 
     /** @param failed replays the run, if it has tolerated a failure */
     void ended(RunSpec run, Optional<RunSpec> failed) {
+        running.remove(run);
+        if (!run.toleratesFailures()) {
+            return;
+        }
         if (run.denseStyle() != DenseStyle.PLAIN) {
             failed.ifPresent(suspects::add);
         }

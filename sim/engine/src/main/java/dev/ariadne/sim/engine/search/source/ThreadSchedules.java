@@ -23,6 +23,7 @@ public final class ThreadSchedules implements Scheduler.Source {
 
     private final SeedSupply seeds;
     private final DensePace pace;
+    private volatile boolean hasUndecidedFailure;
     private final boolean allowsDataRaces;
     private final boolean repeatsSeeds;
     private boolean allowsDenseRuns;
@@ -47,6 +48,11 @@ public final class ThreadSchedules implements Scheduler.Source {
     @Override
     public double weight() {
         return pace.hasNext() ? FIRST : 2;
+    }
+
+    /** Returns whether a dense run has tolerated a failure that further runs may report. Any thread may call this method. */
+    public boolean hasUndecidedFailure() {
+        return hasUndecidedFailure;
     }
 
     @Override
@@ -80,14 +86,13 @@ public final class ThreadSchedules implements Scheduler.Source {
 
     @Override
     public void ended(RunSpec spec, RunResult run) {
-        if (spec.toleratesFailures()) {
-            pace.ended(
-                    spec,
-                    Optional.of(run)
-                            .filter(Ended.class::isInstance)
-                            .map(own -> RunSpec.replaying(own.plan()))
-                            .filter(RunSpec::toleratesFailures));
-        }
+        pace.ended(
+                spec,
+                Optional.of(run)
+                        .filter(own -> spec.toleratesFailures() && own instanceof Ended)
+                        .map(own -> RunSpec.replaying(own.plan()))
+                        .filter(RunSpec::toleratesFailures));
+        hasUndecidedFailure = pace.isUndecided();
         if (!(run instanceof Ended ended)) {
             allowsDenseRuns = false; // each further one could take the whole time limit too
             return;

@@ -25,13 +25,15 @@ class DensePaceTest {
         List<String> reporting = new ArrayList<>();
 
         pace.ended(first, Optional.of(first));
-        while (pace.hasNext()) {
+        while (pace.isUndecided()) {
             RunSpec run = pace.next();
             if (run.toleratesFailures()) {
                 boolean fails = failing.contains(run.denseStyle().label() + " " + run.seed());
                 pace.ended(run, fails ? Optional.of(run) : Optional.empty());
             } else {
                 reporting.add((run.pausesRounds() ? "paused " : "full ") + run.seed());
+                assertThat(pace.isUndecided()).as("before the run has ended").isTrue();
+                pace.ended(run, Optional.empty());
             }
         }
 
