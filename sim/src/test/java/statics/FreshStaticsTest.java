@@ -1,12 +1,14 @@
 package statics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +19,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.slf4j.MarkerFactory;
+import searching.Launches;
 import statics.Store.Code;
 import statics.Store.Color;
 import statics.Store.Link;
@@ -37,8 +41,15 @@ class FreshStaticsTest {
 
     /** Checks that two concurrent processes and a restarted process each count from one to two. */
     private static void assertFresh(Sim sim, IntSupplier increment) {
+        assertFresh(sim, () -> "", increment);
+    }
+
+    /** @param initialize runs in both concurrent processes before either counts */
+    private static void assertFresh(Sim sim, Callable<?> initialize, IntSupplier increment) {
         List<String> seen = new ArrayList<>();
         List<Machine> clients = sim.clients(2, client -> {
+            assertThat(initialize.call()).isNotNull();
+            Thread.sleep(100);
             int first = increment.getAsInt();
             Thread.sleep(100);
             seen.add(first + "," + increment.getAsInt());
@@ -165,6 +176,102 @@ class FreshStaticsTest {
         sim.clients(3, client -> Results.count++);
         sim.run();
         assertThat(Results.count).isEqualTo(3);
+    }
+
+    @SimTest(seeds = 1)
+    void helper_that_only_names_files_collects_results(Sim sim) {
+        Names.SEEN.clear();
+        sim.clients(3, client -> Names.add(Path.of("a")));
+        sim.run();
+        assertThat(Names.SEEN).hasSize(3);
+    }
+
+    @SimTest(seeds = 1)
+    void reading_a_helper_fails_if_the_last_copy_hides_a_change(Sim sim) {
+        Ledger.VIOLATIONS.clear();
+        sim.call(() -> {
+            Ledger.check(Path.of("/missing"));
+            return "";
+        });
+        assertThat(Ledger.VIOLATIONS).hasSize(1);
+        sim.client("later", () -> Ledger.check(Path.of("/")));
+        sim.run();
+        assertThatThrownBy(() -> Ledger.VIOLATIONS.size())
+                .hasMessageContainingAll("statics.Ledger.VIOLATIONS", "a field of the test class");
+        assertThatThrownBy(Ledger::violations).hasMessageContaining("statics.Ledger.VIOLATIONS");
+    }
+
+    @SimTest(seeds = 1)
+    void store_that_uses_files_through_another_class_is_fresh(Sim sim) {
+        assertThat(Rows.FORMATS).hasSize(1);
+        assertFresh(sim, Rows::put);
+        assertThat(sim.call(Rows::put)).isEqualTo(1);
+        assertThat(Rows.FORMATS).as("a constant hides no change").hasSize(1);
+    }
+
+    @SimTest(seeds = 1)
+    void collection_in_an_enum_is_fresh_and_an_immutable_value_keeps_its_identity(Sim sim) {
+        Status status = Store.Table.USERS.status;
+        assertFresh(sim, () -> Store.Table.USERS.status == status ? add(Store.Table.USERS.rows) : 0);
+    }
+
+    @SimTest(seeds = 1)
+    void enum_that_refers_to_itself_is_fresh(Sim sim) {
+        assertFresh(sim, () -> {
+            Store.Flusher.INSTANCE.task.run();
+            return Store.Flusher.INSTANCE.flushes;
+        });
+    }
+
+    @SimTest(seeds = 1)
+    void mutable_objects_in_a_table_are_fresh(Sim sim) {
+        assertThat(Store.Db.USERS).isNotSameAs(Store.Db.ORDERS);
+        assertFresh(sim, () -> add(Store.Db.USERS.rows));
+    }
+
+    @SimTest(seeds = 1)
+    void concurrent_processes_do_not_share_a_mutable_marker(Sim sim) {
+        Store.Cache ofTest = Store.Cache.DEFAULT;
+        assertThat(sim.call(ofTest::isDefault)).isTrue();
+        assertThat(sim.call(ofTest::isDefault)).isTrue();
+        assertFresh(sim, () -> Store.Cache.DEFAULT, () -> add(Store.Cache.DEFAULT.rows));
+    }
+
+    @SimTest(seeds = 1)
+    void object_that_a_nested_class_changes_is_fresh(Sim sim) {
+        assertThat(Store.Counter.TOTAL).isNotNull();
+        assertFresh(sim, () -> Store.Counter.TOTAL, Store.Counter.Updater::increment);
+    }
+
+    @SimTest(seeds = 1)
+    void constant_with_an_array_keeps_its_identity_unless_it_is_a_buffer(Sim sim) {
+        Map<Store.Key, String> names = Map.of(Store.Key.ID, "x");
+        assertFresh(sim, () -> names.get(Store.Key.ID), () -> ++Store.Key.BUFFER.bytes[0]);
+    }
+
+    @SimTest(seeds = 1)
+    void test_keeps_a_setup_that_no_machine_sees(Sim sim) {
+        Store.Config.HANDLERS.put("a", "b");
+        Store.Config.UNCHANGED.clear();
+        assertThat(sim.call(() -> Store.Config.HANDLERS.toString())).isEqualTo("{}");
+        assertThat(Store.Config.HANDLERS).containsEntry("a", "b");
+    }
+
+    @Test
+    void summary_names_only_the_fields_whose_changes_are_missed() throws IOException {
+        Launches launches = new Launches(FreshStaticsTest.class);
+        assertThat(summary(launches, "test_keeps_a_setup_that_no_machine_sees"))
+                .contains("the test's value of statics.Store$Config.HANDLERS")
+                .doesNotContain("UNCHANGED");
+        assertThat(summary(launches, "state_is_fresh_after_the_test_has_read_a_constant"))
+                .contains("its own copy of statics.Store.calls")
+                .doesNotContain("FORMATS");
+        assertThat(summary(launches, "mutable_objects_in_a_table_are_fresh")).contains("Db.USERS may be mutable");
+    }
+
+    private static String summary(Launches launches, String method) throws IOException {
+        assertThat(launches.failures(method)).isEmpty();
+        return launches.summary(method);
     }
 }
 

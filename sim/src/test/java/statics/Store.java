@@ -111,5 +111,78 @@ final class Store {
         }
     }
 
+    enum Table {
+        USERS,
+        ORDERS;
+
+        final List<String> rows = new ArrayList<>();
+        final Status status = new Status(1, List.of());
+    }
+
+    enum Flusher {
+        INSTANCE;
+
+        final Runnable task = this::flush;
+        int flushes;
+
+        void flush() {
+            flushes++;
+        }
+    }
+
+    static final class Db {
+        static final Map<String, Db> OPEN = new HashMap<>();
+        static final Db USERS = open("users");
+        static final Db ORDERS = open("orders");
+
+        final List<String> rows = new ArrayList<>();
+
+        static Db open(String name) {
+            return OPEN.computeIfAbsent(name, any -> new Db());
+        }
+    }
+
+    static final class Cache {
+        static final Cache DEFAULT = new Cache();
+
+        final List<String> rows = new ArrayList<>();
+
+        boolean isDefault() {
+            return this == DEFAULT;
+        }
+    }
+
+    static final class Counter {
+        static final Counter TOTAL = new Counter();
+
+        private int count;
+
+        static final class Updater {
+            private Updater() {}
+
+            static int increment() {
+                return ++TOTAL.count;
+            }
+        }
+    }
+
+    static final class Config {
+        static final Map<String, String> HANDLERS = new HashMap<>();
+        static final List<String> UNCHANGED = new ArrayList<>();
+
+        private Config() {}
+    }
+
+    static final class Key {
+        static final Key ID = new Key(new byte[] {1});
+        static final Key BUFFER = new Key(new byte[1]);
+
+        final byte[] bytes;
+
+        Key(byte[] bytes) {
+            this.bytes = bytes;
+        }
+    }
+
     record Reply(Status status, Code code) {}
 }

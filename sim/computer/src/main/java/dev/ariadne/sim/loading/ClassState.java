@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The copies of one class's static state. The class's fields hold one copy at a time. */
@@ -24,6 +26,13 @@ final class ClassState {
         @Nullable
         Object[] saved = {};
 
+        /** The thread that has run the initializer, or null for the test. */
+        @Nullable
+        SimThread initializer;
+
+        /** The checksums of the fields at the end of the initializer. The map is empty for a library. */
+        Map<String, Long> initial = Map.of();
+
         private final List<@Nullable Object[]> savedConstants = new ArrayList<>();
 
         Copy(Object owner) {
@@ -32,7 +41,9 @@ final class ClassState {
     }
 
     /** A constant of an enum with state. All copies use the same object, with their own values in its fields. */
-    record EnumConstant(Object object, InstanceFields layout) {}
+    @SuppressWarnings("ArrayRecordComponent") // the records are never compared
+    record EnumConstant(
+            Object object, InstanceFields layout, @Nullable Object[] firstValues) {}
 
     final Class<?> type;
     final StaticFields fields;
@@ -42,9 +53,19 @@ final class ClassState {
     /** The objects that the test's initializer has assigned to the final fields, by field name. */
     final Map<String, Object> constantsOfTest = new LinkedHashMap<>();
 
-    /** The values of the test's copy at the end of its initializer. */
+    /** For each constant of the test, a thread of the last process that has received it. */
+    final Map<String, SimThread> borrowers = new LinkedHashMap<>();
+
+    /** The constants of the test that several processes have used at the same time. */
+    final Set<String> sharedConstants = new TreeSet<>();
+
+    /** The copy that a process has used last, or null if the test does not see its own copy instead. */
     @Nullable
-    Object[] initialOfTest = {};
+    Copy bypassed;
+
+    /** The changes that the test does not see, or null if a process has used the class since the test's last access. */
+    @Nullable
+    List<StateChanges.Hidden> hidden;
 
     /** In the order of their ordinals. The list is empty unless the class is an enum with state. */
     final List<EnumConstant> enumConstants = new ArrayList<>();
@@ -80,6 +101,27 @@ final class ClassState {
             }
         }
         return null;
+    }
+
+    /** Returns a copy's values by field name. A field of an enum's constants has one value for each constant. */
+    Map<String, List<@Nullable Object>> values(Copy copy) {
+        Map<String, List<@Nullable Object>> values = new LinkedHashMap<>();
+        @Nullable Object[] statics = copy == current ? fields.save() : copy.saved;
+        List<String> names = fields.names();
+        for (int i = 0; i < statics.length; i++) {
+            values.computeIfAbsent(names.get(i), any -> new ArrayList<>()).add(statics[i]);
+        }
+        for (int i = 0; i < (copy == current ? enumConstants : copy.savedConstants).size(); i++) {
+            EnumConstant constant = enumConstants.get(i);
+            @Nullable
+            Object[] own = copy == current ? constant.layout.save(constant.object) : copy.savedConstants.get(i);
+            for (int j = 0; j < own.length; j++) {
+                values.computeIfAbsent(constant.layout.fields.get(j).getName(), any -> new ArrayList<>())
+                        .add(own[j]);
+            }
+        }
+        values.keySet().removeIf(name -> name.startsWith("$")); // the caches of compilers and the probes of JaCoCo
+        return values;
     }
 
     void swapIn(Copy copy) {
@@ -119,7 +161,10 @@ final class ClassState {
         fields.clear();
         copies.clear();
         constantsOfTest.clear();
-        initialOfTest = new Object[0];
+        borrowers.clear();
+        sharedConstants.clear();
+        bypassed = null;
+        hidden = null;
         enumConstants.clear();
         current = null;
         displaced = null;

@@ -3,6 +3,7 @@ package dev.ariadne.sim.loading;
 import dev.ariadne.sim.agent.bytecode.ConstantUses;
 import dev.ariadne.sim.agent.bytecode.EnumState;
 import dev.ariadne.sim.agent.rewrite.InterfaceState;
+import dev.ariadne.sim.agent.rewrite.References;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
@@ -10,14 +11,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a process can use the test's object for a static final field, in place of the object that its own initializer has just created.
  * Objects that the test passes to a machine may refer to such constants, and code compares them with {@code ==}.
  *
  * <p>The two objects must be equal in every field, so the process still starts with fresh state. Nothing may refer to the new object yet, because the
- * process would then see both. The object must also be immutable, or a marker that its class compares with {@code ==}, because processes that run at
- * the same time will share it.
+ * process would then see both. The object must also be immutable, or a marker that its class compares with {@code ==}. Only one process at a time
+ * receives a mutable marker of the project.
  */
 final class Constants {
     final ObjectGraphs graphs = new ObjectGraphs();
@@ -33,13 +36,23 @@ final class Constants {
     boolean canReplace(Class<?> type, String field, Object fresh, Object ofTest) {
         return isCreated(type, field)
                 && !leaksThis(fresh.getClass())
-                && graphs.areEqual(ofTest, fresh, isMarker(nameOf(type), field) ? null : this::isConstant);
+                && graphs.areEqual(ofTest, fresh)
+                && (isMarker(nameOf(type), field) || isImmutable(fresh));
+    }
+
+    boolean isImmutable(Object value) {
+        return graphs.isImmutable(value, this::isConstant, this::hasConstantElements);
     }
 
     /** Returns whether a field holds an object that is a constant, but that its constructor or factory may have entered into a table. */
     boolean mayBeRegistered(Class<?> type, String field, Object value) {
-        return (!isCreated(type, field) || leaksThis(value.getClass()))
-                && graphs.fieldsOf(value.getClass())
+        if (isCreated(type, field) && !leaksThis(value.getClass())) {
+            return false;
+        }
+        // The constants of libraries often refer to their table, or to a cache.
+        return classes.isUserCode(nameOf(type))
+                ? isImmutable(value)
+                : graphs.fieldsOf(value.getClass())
                         .filter(layout -> layout.fields.stream().allMatch(this::isConstant))
                         .isPresent();
     }
@@ -49,12 +62,12 @@ final class Constants {
         return usesOf(nameOf(type)).map(code -> code.used).orElse(Set.of());
     }
 
-    /** Returns whether an enum probably keeps changing state. */
+    /** Returns whether an enum may keep changing state. */
     synchronized boolean hasState(Class<?> enumType) {
         return statefulEnums.computeIfAbsent(
                 enumType,
                 type -> classes.file(nameOf(type))
-                        .flatMap(file -> EnumState.fieldOf(file.bytes()))
+                        .filter(file -> EnumState.isIn(file.bytes(), !classes.isUserCode(nameOf(type))))
                         .isPresent());
     }
 
@@ -85,14 +98,22 @@ final class Constants {
                 || owner == Throwable.class
                 || (Modifier.isPrivate(field.getModifiers())
                         && !Modifier.isVolatile(field.getModifiers())
-                        && isNeverAssigned(owner, field)
-                        && isNeverAssigned(owner.getNestHost(), field));
+                        && neverHappensInNest(owner, code -> code.assigned.contains(field.getName())));
     }
 
-    private boolean isNeverAssigned(Class<?> by, Field field) {
-        return usesOf(nameOf(by))
-                .filter(code -> !code.assigned.contains(field.getName()))
-                .isPresent();
+    private boolean hasConstantElements(Field array) {
+        return neverHappensInNest(array.getDeclaringClass(), code -> code.writtenArrays.contains(array.getName()));
+    }
+
+    /** Checks all classes that can access a class's private fields. Returns false if their code is unknown. */
+    private boolean neverHappensInNest(Class<?> type, Predicate<ConstantUses> happens) {
+        String host = nameOf(type.getNestHost());
+        return usesOf(host).isPresent()
+                && Stream.concat(
+                                Stream.of(host, nameOf(type)),
+                                classes.file(host).stream().flatMap(file -> References.of(file.bytes()).stream()))
+                        .filter(name -> name.equals(host) || name.startsWith(host + "$"))
+                        .noneMatch(name -> usesOf(name).filter(happens).isPresent());
     }
 
     /** Returns the facts about a class of the program, or nothing for a class of the JDK or a generated class. */
@@ -104,7 +125,7 @@ final class Constants {
                         : classes.file(type).map(file -> new ConstantUses(file.bytes())));
     }
 
-    private static String nameOf(Class<?> type) {
+    static String nameOf(Class<?> type) {
         String name = type.getName().replace('.', '/');
         return Objects.requireNonNullElse(InterfaceState.interfaceOf(name), name);
     }

@@ -15,11 +15,10 @@ import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A process uses the test's object for each of the {@link Constants}.
  *   <li>Constants that enter themselves into a table cannot be created again, so their class and the table's class have a single copy.
  * </ul>
+ *
+ * <p>The test can see only one copy, and a process does not see the test's copy. {@link StateChanges} reports the changes that either of them misses.
  */
 final class Initializers {
     /** The owner of a copy that exists only because an {@link Inspection} has used a class before the program did. */
@@ -41,16 +42,16 @@ final class Initializers {
 
     private final Map<Class<?>, ClassState> states = new HashMap<>();
     private final Map<String, ClassState> statesByName = new HashMap<>();
-    private final Set<String> sharedEnums = new TreeSet<>();
-    private final ClassSource classes;
+    private final List<ClassState> shared = new ArrayList<>();
     private final Constants constants;
+    private final StateChanges changes;
 
     /** Null if a single process uses the classes. */
     private @Nullable OwnClasses own;
 
     Initializers(ClassSource classes) {
-        this.classes = classes;
         constants = new Constants(classes);
+        changes = new StateChanges(classes, constants.graphs);
     }
 
     /** Gives the test and each process their own static state, until the next {@link #reset}. */
@@ -58,9 +59,15 @@ final class Initializers {
         own = ofTest;
     }
 
-    /** Returns the names of the initialized enums whose state all processes share. */
-    List<String> sharedEnums() {
-        return List.copyOf(sharedEnums);
+    /** Returns a changed field of each class that all processes share. Apart from enums, the classes inside a test are meant to be shared. */
+    Map<Class<?>, String> changedSharedState() {
+        Map<Class<?>, String> changed = new LinkedHashMap<>();
+        for (ClassState state : shared) {
+            changes.changedFields(state, state.copies.get(0)).stream()
+                    .findFirst()
+                    .ifPresent(field -> changed.put(state.type, field));
+        }
+        return changed;
     }
 
     /** Returns the number of classes that any process has initialized. */
@@ -120,6 +127,9 @@ final class Initializers {
                 throw new NoClassDefFoundError("Could not initialize class " + type.getName());
             }
             state.swapIn(copy);
+            if (own != null && !isInspected && copy.owner != InitHooks.READY) {
+                accessed(state, copy, thread == null, own);
+            }
             return false;
         }
         if (isInspected) {
@@ -133,6 +143,8 @@ final class Initializers {
         state.swapOut();
         state.current = fresh;
         state.copies.add(fresh);
+        fresh.initializer = thread;
+        state.hidden = null;
         state.running = fresh;
         state.runner = thread;
         if (thread != null) {
@@ -147,17 +159,50 @@ final class Initializers {
     }
 
     /**
-     * The test sees the values of the process that used a class last, so that it can check them. It keeps its own copy of a library, because the
-     * threads and locks of a process are useless to it.
+     * The test sees the values of the process that used a class last, so that it can check them. It keeps its own copy if no other copy has changed.
+     * It also keeps its own copy of a library, because the threads and locks of a process are useless to it.
      */
     private @Nullable Copy copyForTest(ClassState state) {
         Copy ofTest = state.find(InitHooks.TEST);
-        Copy last = state.current;
-        return last != null && (ofTest == null || (!last.hasFailed && isUserCode(state))) ? last : ofTest;
+        Copy last = state.current == ofTest && state.bypassed != null ? state.bypassed : state.current;
+        if (last == null || ofTest == null || last == ofTest) {
+            return last != null ? last : ofTest;
+        } else if (last.hasFailed || !isUserCode(state)) {
+            return ofTest;
+        } else if (Inspection.isActive()) {
+            return state.current;
+        }
+        boolean isOnlyChange = state.hidden == null
+                && state.copies.stream()
+                        .allMatch(copy -> changes.changedFields(state, copy).isEmpty() == (copy != ofTest));
+        state.bypassed = isOnlyChange ? last : null;
+        return isOnlyChange ? ofTest : last;
+    }
+
+    /** Checks what the test misses. The result stays valid until a process uses the class, which the missing mark lets this method detect. */
+    private void accessed(ClassState state, Copy copy, boolean isByTest, OwnClasses ofTest) {
+        if (!isByTest) {
+            state.hidden = null;
+            state.fields.mark(copy.owner);
+        } else if (copy.owner == InitHooks.TEST) {
+            // A process can still change its copy through a reference that it holds.
+            state.fields.mark(state.bypassed == null ? copy.owner : null);
+        } else if (!copy.initial.isEmpty()) {
+            if (state.hidden == null) {
+                state.hidden = changes.hiddenBy(state, copy);
+                state.fields.mark(null);
+            }
+            if (!state.hidden.isEmpty()) {
+                changes.reportRead(
+                        state.type,
+                        state.hidden,
+                        state.copies.get(0).owner == InitHooks.TEST && ofTest.areNextTo(state.type));
+            }
+        }
     }
 
     private boolean isUserCode(ClassState state) {
-        return SimThread.simulate(() -> classes.isUserCode(internalName(state.type)));
+        return SimThread.simulate(() -> changes.isOfProject(state.type));
     }
 
     private Object ownerOfNewCopy(Class<?> type, @Nullable SimThread thread) {
@@ -192,21 +237,55 @@ final class Initializers {
     Object constant(Class<?> type, String field, Object fresh) {
         ClassState state = state(type);
         Copy copy = state.running;
-        if (copy == null || copy.owner == InitHooks.READY) {
+        if (copy == null || (copy.owner == InitHooks.READY && (own == null || !isUserCode(state)))) {
             return fresh;
         } else if (fresh instanceof Enum<?> constant && type.isInstance(fresh)) {
             state.swapIn(copy);
             return SimThread.simulate(() -> enumConstant(state, constant));
+        } else if (copy.owner == InitHooks.READY) {
+            return fresh;
         } else if (copy.owner == InitHooks.TEST) {
             state.constantsOfTest.put(field, fresh);
             return fresh;
         }
         Object ofTest = state.constantsOfTest.get(field);
-        return ofTest != null
-                        && ofTest != fresh
-                        && SimThread.simulate(() -> constants.canReplace(type, field, fresh, ofTest))
-                ? ofTest
-                : fresh;
+        SimThread thread = state.runner;
+        if (ofTest == null || ofTest == fresh) {
+            return fresh;
+        }
+        boolean canReplace = SimThread.simulate(() -> constants.canReplace(type, field, fresh, ofTest));
+        if (thread == null || Inspection.isActive() || !isUserCode(state)) {
+            return canReplace ? ofTest : fresh;
+        } else if (canReplace && mayBorrow(state, field, fresh, thread)) {
+            return ofTest;
+        }
+        String name = type.getName() + "." + field;
+        boolean isOneOfSeveral = type.isInstance(fresh)
+                && state.constantsOfTest.values().stream()
+                                .filter(type::isInstance)
+                                .count()
+                        > 1;
+        if (state.sharedConstants.contains(field)) {
+            thread.notChecked("earlier processes have shared " + name
+                    + " as a constant, but it has changed. To separate them, use sim.server.");
+        } else if (canReplace || isOneOfSeveral) {
+            thread.notChecked(name + " may be mutable, so this process has its own object, which is not == the test's."
+                    + " Create the objects that refer to it on the machine.");
+        }
+        return fresh;
+    }
+
+    /** Returns false if a constant is mutable and another running process already uses the test's object. */
+    private boolean mayBorrow(ClassState state, String field, Object value, SimThread thread) {
+        SimThread other = state.borrowers.get(field);
+        if (other == null || other.hasProcessEnded()) {
+            state.borrowers.put(field, thread);
+            return true;
+        } else if (SimThread.simulate(() -> constants.isImmutable(value))) {
+            state.sharedConstants.add(field);
+            return true;
+        }
+        return false;
     }
 
     /** Returns the first object that was created for an enum constant, with the field values of the given one. */
@@ -215,12 +294,26 @@ final class Initializers {
     private Object enumConstant(ClassState state, Enum<?> fresh) {
         if (fresh.ordinal() < state.enumConstants.size()) {
             EnumConstant first = state.enumConstants.get(fresh.ordinal());
-            first.layout().restore(first.object(), first.layout().save(fresh));
+            if (first.object() != fresh) {
+                constants.graphs.redirect(fresh, first.object());
+                @Nullable Object[] values = first.layout().save(fresh);
+                for (int i = 0; i < values.length; i++) {
+                    Object value = values[i];
+                    Object earlier = first.firstValues()[i];
+                    if (value != null
+                            && earlier != null
+                            && constants.isImmutable(value)
+                            && constants.graphs.areEqual(earlier, value)) {
+                        values[i] = earlier; // an immutable value keeps its identity
+                    }
+                }
+                first.layout().restore(first.object(), values);
+            }
             return first.object();
         }
         InstanceFields layout = constants.graphs.fieldsOf(fresh.getClass()).orElse(null);
         if (layout != null && fresh.ordinal() == state.enumConstants.size()) {
-            state.enumConstants.add(new EnumConstant(fresh, layout));
+            state.enumConstants.add(new EnumConstant(fresh, layout, layout.save(fresh)));
         }
         return fresh;
     }
@@ -238,7 +331,7 @@ final class Initializers {
         if (thrown == null) {
             state.fields.mark(copy.owner);
             if (own != null && copy.owner != INSPECTION) {
-                initialized(state, copy, thread);
+                initialized(state, copy, thread, own);
             }
             return;
         }
@@ -251,20 +344,25 @@ final class Initializers {
         throw new ExceptionInInitializerError(thrown);
     }
 
-    private void initialized(ClassState state, Copy copy, @Nullable SimThread thread) {
+    private void initialized(ClassState state, Copy copy, @Nullable SimThread thread, OwnClasses ownClasses) {
         if (state.copies.size() == 1 && (thread == null || state.type.isEnum())) {
             SimThread.simulate(
                     () -> shareIfRegistered(state, copy, thread == null ? InitHooks.TEST : thread.process()));
         }
+        if (!isUserCode(state)) {
+            return;
+        }
+        copy.initial = SimThread.simulate(() -> changes.checksums(state, copy));
         Copy ofTest = state.find(InitHooks.TEST);
         if (copy.owner == InitHooks.READY) {
-            if (state.type.isEnum()) {
-                sharedEnums.add(state.type.getName());
+            if (state.type.isEnum() || !SimThread.simulate(() -> ownClasses.isPartOfTest(state.type))) {
+                shared.add(state);
             }
-        } else if (thread == null) {
-            state.initialOfTest = state.fields.save();
-        } else if (ofTest != null && !ofTest.hasFailed && isUserCode(state)) {
-            for (String field : state.fields.differences(state.initialOfTest, ofTest.saved)) {
+        } else if (thread != null && ofTest != null) {
+            for (String field : SimThread.simulate(() -> changes.changedFields(state, ofTest))) {
+                if (state.borrowers.containsKey(field)) {
+                    continue; // a process may have made the change
+                }
                 thread.notChecked("each process has fresh static state, so it does not see the test's value of "
                         + state.type.getName() + "." + field + ". If the machine needs that value, assign it there.");
             }
@@ -279,8 +377,7 @@ final class Initializers {
             Arrays.stream(state.fields.save()).filter(state.type::isInstance).forEach(registered::add);
             if (registered.stream()
                     .anyMatch(constant -> copy.owner != InitHooks.READY
-                            && (((Enum<?>) constant).ordinal() >= state.enumConstants.size()
-                                    || constants.graphs.reaches(constant, List.of(constant))))) {
+                            && ((Enum<?>) constant).ordinal() >= state.enumConstants.size())) {
                 state.share(copy);
             }
         } else {
@@ -315,7 +412,7 @@ final class Initializers {
     /** Returns all classes to their uninitialized state. */
     synchronized void reset() {
         own = null;
-        sharedEnums.clear();
+        shared.clear();
         states.values().forEach(ClassState::reset);
     }
 }

@@ -19,6 +19,7 @@ import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -87,9 +88,9 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
         initializers.separateProcesses(ofTest);
     }
 
-    /** See {@link Initializers#sharedEnums}. */
-    public List<String> sharedEnums() {
-        return initializers.sharedEnums();
+    /** See {@link Initializers#changedSharedState}. */
+    public Map<Class<?>, String> changedSharedState() {
+        return initializers.changedSharedState();
     }
 
     /** If later processes cannot reuse these classes, returns the reason. */

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.collect.Iterables;
-import dev.ariadne.sim.agent.bytecode.EnumState;
 import dev.ariadne.sim.file.SimFiles;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.NetCalls;
@@ -192,11 +191,16 @@ final class MachineProcess extends JdkState implements Booted {
         return !entryClass().startsWith("dev.ariadne.sim.") || entryClass().startsWith("dev.ariadne.sim.junit.");
     }
 
-    /** Reports the enums whose state this process inherits from the previous one. */
-    void reportSharedEnums() {
-        for (String name : space.sharedEnums()) {
-            userClassFile(name).flatMap(EnumState::fieldOf).ifPresent(field -> listener.inheritsEnum(name, field));
-        }
+    /** Reports the static state that this process inherits from the previous one. */
+    void reportSharedState() {
+        space.changedSharedState().forEach((type, field) -> {
+            if (type.isEnum()) {
+                listener.inheritsEnum(type.getName(), field);
+            } else {
+                notChecked(type.getName() + "." + field + " keeps its value in a restart, which can hide data loss."
+                        + " If it belongs to the code under test, use sim.server.");
+            }
+        });
     }
 
     List<String> openFiles() {

@@ -45,7 +45,7 @@ final class MachineProgram implements Program {
         SimFiles.prepare(host.disk(), machine.body().workingDirectory());
         MachineProcess process = new MachineProcess(this, machine, threaded);
         if (last != null && machine.machines().supervisor().exposed().contains(host.id())) {
-            process.reportSharedEnums();
+            process.reportSharedState();
         }
         last = process;
         return process;

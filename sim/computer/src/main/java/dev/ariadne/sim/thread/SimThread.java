@@ -137,6 +137,10 @@ public final class SimThread extends ProcessGuest {
         return threads.owner;
     }
 
+    public boolean hasProcessEnded() {
+        return threads.ended;
+    }
+
     /** Counts a static initializer that this thread is about to run. */
     public void countInitializer() {
         threads.sites.countInitializer();

@@ -98,7 +98,7 @@ public final class Threads {
     private int lastIndependent;
 
     private boolean sliceIsDue;
-    private boolean ended;
+    boolean ended;
 
     /** The number of clock readings in this slice. */
     private int readings;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Describes how the code of one class creates, changes and compares the objects that may be constants. All class names are internal names. */
 public final class ConstantUses {
@@ -25,6 +26,9 @@ public final class ConstantUses {
 
     /** Whether a constructor may pass {@code this} to other code. */
     public boolean leaksThis;
+
+    /** The array fields that a method reads, if that method may also write to such an array. Constructors and the static initializer do not count. */
+    public final Set<String> writtenArrays = new HashSet<>();
 
     private final String type;
     private final Map<String, MethodCode> methods;
@@ -47,6 +51,9 @@ public final class ConstantUses {
             if (loadsThis(code, at)) {
                 unexplainedLoads++;
             }
+            if (field != null && !isConstructor && !isInitializer && mayWrite(code, field.type())) {
+                writtenArrays.add(field.name());
+            }
             if (field == null) {
                 if ((isConstructor || isInitializer) && instruction.opcode == Opcodes.INVOKESTATIC) {
                     used.add(instruction.owner);
@@ -67,6 +74,14 @@ public final class ConstantUses {
             }
         }
         leaksThis |= isConstructor && unexplainedLoads > 0;
+    }
+
+    private static boolean mayWrite(List<Instruction> code, Type array) {
+        if (array.getSort() != Type.ARRAY) {
+            return false;
+        }
+        int store = Type.getType(array.getDescriptor().substring(1)).getOpcode(Opcodes.IASTORE);
+        return code.stream().anyMatch(instruction -> instruction.opcode == store);
     }
 
     private static boolean loadsThis(List<Instruction> code, int at) {

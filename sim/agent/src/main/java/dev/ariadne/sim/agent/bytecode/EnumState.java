@@ -1,8 +1,5 @@
 package dev.ariadne.sim.agent.bytecode;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -10,27 +7,27 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Finds the fields in which an enum probably keeps changing state. */
+/** Finds out whether an enum may keep changing state. */
 public final class EnumState extends ClassVisitor {
     private static final Pattern IMMUTABLE =
             Pattern.compile(".|Ljava/(lang/(String|Class)|(time|math|util/regex)/.*);|.*Logger;");
 
-    private final List<String> variables = new ArrayList<>();
-    private final List<String> objects = new ArrayList<>();
+    private boolean hasVariable;
+    private boolean hasObject;
     private int constants;
 
     private EnumState() {
         super(Opcodes.ASM9);
     }
 
-    /** Returns one such field. A final field counts only in a singleton or with a concurrent type, because other enums often have constant tables. */
-    public static Optional<String> fieldOf(byte[] file) {
+    /** @param isLibrary whether an ordinary final field counts only in a singleton, because the other enums of libraries hold constant tables */
+    public static boolean isIn(byte[] file, boolean isLibrary) {
         EnumState state = new EnumState();
-        new ClassReader(file).accept(state, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-        if (state.constants == 1) {
-            state.variables.addAll(state.objects);
-        }
-        return state.variables.stream().findFirst();
+        ClassReader reader = new ClassReader(file);
+        reader.accept(state, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+        boolean hasBodies = (reader.getAccess() & Opcodes.ACC_FINAL) == 0; // a constant's body can declare fields
+        return state.hasVariable
+                || (isLibrary ? state.hasObject && state.constants == 1 : state.hasObject || hasBodies);
     }
 
     @Override
@@ -42,9 +39,9 @@ public final class EnumState extends ClassVisitor {
             if ((access & Opcodes.ACC_FINAL) == 0
                     || descriptor.startsWith("Ljava/util/concurrent/atomic/")
                     || descriptor.startsWith("Ljava/util/concurrent/Concurrent")) {
-                variables.add(name);
+                hasVariable = true;
             } else if (!IMMUTABLE.matcher(descriptor).matches()) {
-                objects.add(name);
+                hasObject = true;
             }
         }
         return null;

@@ -4,7 +4,6 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.Privileged;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -109,15 +108,9 @@ public final class StaticFields {
         }
     }
 
-    /** Returns the names of the fields that differ between two results of {@link #save}. */
-    public List<String> differences(@Nullable Object[] one, @Nullable Object[] other) {
-        List<String> different = new ArrayList<>();
-        for (int i = 0; i < names.length; i++) {
-            if (sizes[i] == 0 ? one[i] != other[i] : !Objects.equals(one[i], other[i])) {
-                different.add(names[i]);
-            }
-        }
-        return different;
+    /** Returns the names of the fields, in the order of {@link #save}. */
+    public List<String> names() {
+        return List.of(names);
     }
 
     /** Returns the class to the state that it had before it was initialized. */
