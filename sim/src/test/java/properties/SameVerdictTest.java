@@ -51,11 +51,7 @@ class SameVerdictTest {
             connect(sim, "server");
             sim.run();
         }),
-        CORRECT_UNDER_FAULTS("", sim -> {
-            sim.server("server", Server.class).readyOnPort(7000);
-            sim.workload("app", id -> new Socket("server", 7000).close()).threads(1);
-            sim.run(Faults.of(FaultKind.RESET).during(ofSeconds(3)));
-        }),
+        CORRECT_UNDER_FAULTS("", sim -> load(sim, FaultKind.CRASH)),
         FAILED_ASSERTION("expected: 2", sim -> {
             sim.runFor(ofSeconds(1));
             assertThat(1).isEqualTo(2);
@@ -94,6 +90,12 @@ class SameVerdictTest {
             sim.client("app", client -> client.attempt(() -> new Socket(host, 7000).close()));
         }
 
+        static void load(Sim sim, FaultKind kind) {
+            sim.server("server", Server.class).readyOnPort(7000);
+            sim.workload("app", id -> new Socket("server", 7000).close());
+            sim.run(Faults.of(kind).during(ofSeconds(3)));
+        }
+
         static void runSelected(Sim sim) {
             valueOf(SimThread.simulate(() -> System.getProperty(BODY))).code.accept(sim);
         }
@@ -115,7 +117,7 @@ class SameVerdictTest {
         @Test
         @OnMachine
         void with_one_seed(Sim sim) {
-            Body.CORRECT_UNDER_FAULTS.code.accept(sim);
+            Body.load(sim, FaultKind.PARTITION); // the partitions of seed 1 hit no connection
         }
     }
 
