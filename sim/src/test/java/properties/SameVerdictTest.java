@@ -11,7 +11,6 @@ import dev.ariadne.sim.junit.SimProperty;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
-import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -31,7 +30,7 @@ import searching.Launches;
 /** Runs one table of test bodies under all three annotations. */
 @Tag("live")
 class SameVerdictTest {
-    /** The samples read the name of their body from this property of the real JVM. */
+    /** The samples read the name of their body from this property of the build. */
     private static final String BODY = "properties.body";
 
     public static final class Server {
@@ -96,8 +95,8 @@ class SameVerdictTest {
             sim.run(Faults.of(kind).during(ofSeconds(3)));
         }
 
-        static void runSelected(Sim sim) {
-            valueOf(SimThread.simulate(() -> System.getProperty(BODY))).code.accept(sim);
+        static void run(String name, Sim sim) {
+            valueOf(name).code.accept(sim);
         }
     }
 
@@ -105,13 +104,13 @@ class SameVerdictTest {
     static class Jupiter {
         @SimTest(seeds = 8)
         void seeded(Sim sim) {
-            Body.runSelected(sim);
+            Body.run(System.getProperty(BODY), sim);
         }
 
         @Test
         @OnMachine(seedCount = 4)
         void on_machine(Sim sim) {
-            Body.runSelected(sim);
+            Body.run(System.getProperty(BODY), sim);
         }
 
         @Test
@@ -125,7 +124,7 @@ class SameVerdictTest {
         @Property(tries = 8)
         @SimProperty
         void property(Sim sim, @ForAll boolean unused) {
-            Body.runSelected(sim);
+            Body.run(System.getProperty(BODY), sim);
         }
     }
 

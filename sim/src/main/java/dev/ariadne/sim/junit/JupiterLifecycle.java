@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.TestMachine;
+import dev.ariadne.sim.junit.launch.BuildProperties;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.text.Secrets;
@@ -33,6 +34,7 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
     private final @Nullable Duration timeOnMachine;
     private final boolean hasClassLifecycle;
     private final boolean hasManagedStatics;
+    private final Map<String, String> properties;
     private final Set<Map<String, String>> entries = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /** Runs the test on JUnit's own classes; null if the test needs a nested engine. */
@@ -55,6 +57,7 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
         shape = test.shape();
         hasClassLifecycle = shape.hasClassLifecycle();
         hasManagedStatics = shape.hasManagedStatics();
+        properties = timeOnMachine == null ? Map.of() : BuildProperties.namedBy(shape.instanceTypes());
         boolean isPlain = timeOnMachine == null
                 && !test.detectsExtensions()
                 && test.context().getTestInstanceLifecycle().orElse(null) != TestInstance.Lifecycle.PER_CLASS
@@ -109,6 +112,7 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
         NestedJupiter jupiter = new NestedJupiter(test, id, Map.of(), true);
         latest = jupiter.execution;
         TestMachine host = new TestMachine(sim, TestClasses.defaultOrigin());
+        properties.forEach(host.machine()::property);
         AtomicBoolean isOver = new AtomicBoolean();
         classes.run(host.machine(), () -> {
             host.enter();

@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite.run;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.file.ProjectFolder;
+import dev.ariadne.sim.junit.launch.BuildProperties;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestProcess;
@@ -17,17 +18,6 @@ import java.util.regex.Pattern;
 
 /** The system properties and environment variables that the build has given to its tests. */
 public record BuildContext(Map<String, String> properties, Map<String, String> environment) {
-    /** Matches the properties that a JVM defines for itself. A machine has its own values for them. */
-    private static final Pattern OF_JVM = Pattern.compile(
-            "(java\\.(class|home|io\\.tmpdir|library|runtime|specification|vendor|version|vm)|sun\\.(arch|boot|cpu|io|java|jnu|management|os|std))\\w*(\\..*)?"
-                    + "|jdk\\.debug|os\\.(name|arch|version)|(file|path|line)\\.separator|(file|native|stdin|stdout|stderr)\\.encoding"
-                    + "|user\\.(name|home|timezone|(language|country|region|script|variant|extensions)(\\.display|\\.format)?)");
-
-    /** Matches the properties that differ between a search and its replay, or that would let a program leave its machine. */
-    private static final Pattern OF_COMMAND = Pattern.compile(
-            "(it\\.)?test|user\\.dir|(surefire|failsafe)\\.(\\w+\\.class\\.path|failIfNoSpecifiedTests|rerunFailingTestsCount)"
-                    + "|(maven\\.test|idea|org\\.gradle|jdk\\.module)\\..*|java\\.(class|library)\\.path");
-
     /** Matches the variables that describe the computer, its Docker daemon, the shell or the command. */
     private static final Pattern OF_SHELL = Pattern.compile(
             "_|HOME|HOSTNAME|LANG|LOGNAME|(OLD)?PWD|SHLVL|USER|(SIM|MAVEN|LC|DOCKER|TESTCONTAINERS)_.*");
@@ -39,17 +29,9 @@ public record BuildContext(Map<String, String> properties, Map<String, String> e
                 explicit.add(argument.substring(2).replaceFirst("(?s)=.*", ""));
             }
         }
-        Map<String, String> properties = new TreeMap<>();
-        for (String name : System.getProperties().stringPropertyNames()) {
-            if (!OF_COMMAND.matcher(name).matches()
-                    && !OptionNames.isKnown(name)
-                    && (explicit.contains(name) || !OF_JVM.matcher(name).matches())) {
-                properties.put(name, System.getProperty(name, ""));
-            }
-        }
         Map<String, String> environment = new TreeMap<>(System.getenv());
         environment.keySet().removeIf(OF_SHELL.asMatchPredicate());
-        return new BuildContext(properties, environment);
+        return new BuildContext(BuildProperties.all(explicit), environment);
     }
 
     /** Returns the system properties for a plain JVM, which inherits the environment and defines the properties of its own launch. */

@@ -1,6 +1,9 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.rules.Rules;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,6 +17,7 @@ import org.objectweb.asm.ClassReader;
 /** Finds the references of a class in its class file. */
 public class References {
     static final int CLASS = 7;
+    private static final int STRING = 8;
     private static final int FIELD = 9;
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;
@@ -75,6 +79,26 @@ public class References {
             }
         }
         return methods;
+    }
+
+    /** Returns the string constants of a class, or none if it has no file. */
+    public static List<String> stringsOf(Class<?> type) {
+        List<String> strings = new ArrayList<>();
+        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            if (file != null) {
+                ClassReader reader = new ClassReader(file);
+                char[] buffer = new char[reader.getMaxStringLength()];
+                for (int i = 1; i < reader.getItemCount(); i++) {
+                    int at = reader.getItem(i);
+                    if (at > 0 && reader.readByte(at - 1) == STRING) {
+                        strings.add(reader.readUTF8(at, buffer));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return strings;
     }
 
     /** Whether a class calls {@link Thread#start}. */
