@@ -2,7 +2,6 @@ package dev.ariadne.sim.containers;
 
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.text.Secrets;
-import dev.ariadne.sim.thread.SimThread;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ final class Configuration {
     /** @param differences receives a sentence for each difference from the image */
     Configuration(ContainerSpec spec, Consumer<String> differences) {
         this.spec = spec;
-        SimThread.simulate(() -> spec.environment().forEach(Secrets::learnSetting));
+        spec.environment().forEach(Secrets::learnSetting);
         this.differences = differences;
         image = ImageName.of(spec.image());
         unreadVariables = new TreeSet<>(spec.environment().keySet());
