@@ -39,52 +39,6 @@ class SwallowedAssertionTest {
                 .contains("on app, thread main", "The test never saw it, because it went to com.google.common.");
     }
 
-    @SimTest(seeds = 1)
-    void error_without_condition_and_message_is_not_a_finding(Sim sim) {
-        Runnable listener = () -> {
-            throw new AssertionError();
-        };
-        sim.client(
-                "app",
-                () -> assertThat(Futures.submit(listener, MoreExecutors.directExecutor())
-                                .isDone())
-                        .isTrue());
-        sim.run();
-    }
-
-    static void checksWithoutMessage(Sim sim) {
-        long seed = sim.seed();
-        Runnable listener = () -> {
-            if (seed >= 0) {
-                throw new AssertionError();
-            }
-        };
-        sim.client(
-                "app",
-                () -> assertThat(Futures.submit(listener, MoreExecutors.directExecutor())
-                                .isDone())
-                        .isTrue());
-        sim.run();
-    }
-
-    static void forbidsTheCall(Sim sim) {
-        Runnable listener = () -> {
-            throw new AssertionError("must not run");
-        };
-        sim.client(
-                "app",
-                () -> assertThat(Futures.submit(listener, MoreExecutors.directExecutor())
-                                .isDone())
-                        .isTrue());
-        sim.run();
-    }
-
-    @Test
-    void error_with_a_condition_or_a_message_is_a_finding() {
-        assertThat(RUNS.failure("checksWithoutMessage")).startsWith("Swallowed assertion");
-        assertThat(RUNS.failure("forbidsTheCall")).startsWith("Swallowed assertion: must not run");
-    }
-
     static void failsLaterAndCrashes(Sim sim) {
         var server = sim.server("server", () -> {
             Service service = new AbstractIdleService() {

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.check;
 
 import dev.ariadne.sim.agent.SourceLine;
-import dev.ariadne.sim.agent.rewrite.BareThrow;
 import dev.ariadne.sim.library.TestLibraries;
 import dev.ariadne.sim.machine.Failures;
 import dev.ariadne.sim.thread.SimThread;
@@ -37,34 +36,9 @@ final class SwallowedAssertions {
      * @param thread the machine and the thread
      * @param caller the library's line that has called the test
      * @param retry is shared by all failed attempts
-     * @param owner the class of the method that the assertion has left
      */
     private record Pending(
-            Throwable assertion,
-            String thread,
-            long nanos,
-            StackTraceElement caller,
-            PossibleRetry retry,
-            Class<?> owner) {
-        /**
-         * A callback that always throws {@code new AssertionError()} tests no condition and states no expectation. Tests use it to show that a library
-         * survives an error; see {@code SwallowedAssertionTest}.
-         */
-        boolean mayBeInjected() {
-            StackTraceElement[] stack = Stacks.of(assertion);
-            return assertion.getClass() == AssertionError.class
-                    && assertion.getMessage() == null
-                    && stack.length > 0
-                    && stack[0].getClassName().equals(owner.getName())
-                    && Arrays.stream(stack)
-                            .skip(1)
-                            .filter(Stacks::isOfProgram)
-                            .filter(frame -> frame.getModuleName() == null)
-                            .findFirst()
-                            .equals(Optional.of(caller))
-                    && BareThrow.isUnconditional(owner, stack[0].getMethodName());
-        }
-    }
+            Throwable assertion, String thread, long nanos, StackTraceElement caller, PossibleRetry retry) {}
 
     /** Returns whether a frame belongs to an assertion library or a test framework. */
     static boolean isOfTestLibrary(StackTraceElement frame) {
@@ -118,7 +92,7 @@ final class SwallowedAssertions {
                     thread, method, library, callers.size() > library.size() ? callers.get(library.size()) : null);
             retries.add(retry);
         }
-        pending.add(new Pending(assertion.get(), place, nanos, library.get(0), retry, escapingClass(isTestClass)));
+        pending.add(new Pending(assertion.get(), place, nanos, library.get(0), retry));
     }
 
     /** Must be called when the user's code executes a line or returns. */
@@ -132,13 +106,6 @@ final class SwallowedAssertions {
                 pending.removeIf(each -> each.retry.isConfirmed());
             }
         });
-    }
-
-    private static Class<?> escapingClass(Predicate<String> isTestClass) {
-        return WALKER.walk(frames -> frames.filter(frame -> isTestClass.test(frame.getClassName()))
-                .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
-                .findFirst()
-                .orElse(Object.class));
     }
 
     /** Returns the program's frames that have called the test's innermost method. */
@@ -173,13 +140,6 @@ final class SwallowedAssertions {
     void report(Alarms alarms) {
         handled.report(alarms);
         pending.removeIf(each -> each.retry.wasInterrupted());
-        for (Pending each : List.copyOf(pending)) {
-            if (each.mayBeInjected()) {
-                pending.remove(each);
-                alarms.remarks.limit("A library has caught the AssertionError that " + Stacks.of(each.assertion)[0]
-                        + " always throws. If that code must never run, give the error a message.");
-            }
-        }
         if (pending.isEmpty()) {
             return;
         }
