@@ -179,7 +179,7 @@ final class Initializers {
         return isOnlyChange ? ofTest : last;
     }
 
-    /** Checks what the test misses. The result stays valid until a process uses the class, which the missing mark lets this method detect. */
+    /** Looks for changes that the test cannot see. The result stays valid until a process uses the class again. */
     private void accessed(ClassState state, Copy copy, boolean isByTest, OwnClasses ofTest) {
         if (!isByTest) {
             state.hidden = null;

@@ -118,7 +118,7 @@ public final class Secrets {
         known.accept(new Value(name, value), () -> formsOf(name, value));
     }
 
-    /** A name can only add to what is masked. It covers a password that is short or looks like a word. */
+    /** The name of a password also makes a short or ordinary value a secret. */
     private static Set<String> formsOf(String name, String value) {
         Set<String> forms = new LinkedHashSet<>();
         if (!OPTIONS.contains(name) && !PUBLIC.matcher(name).matches()) {

@@ -190,7 +190,7 @@ class SecretsTest {
                 "org.springframework.boot.logging.log4j2.Log4J2LoggingSystem",
                 "com.acme.OrderServiceIntegrationTest$WhenEmpty",
                 "target/test-classes:target/classes",
-                "/home/runner/work/_temp/set_env_6c1d9e42-a7f0:/root/.gradle/3b58e7a10cd942f6/a.jar",
+                "/home/ci/temp/set_env_6c1d9e42-a7f0:/opt/gradle/3b58e7a10cd942f6/a.jar",
                 "C:\\Users\\runneradmin\\AppData\\Local\\Temp\\junit8812734"
             })
     void ordinary_value_of_a_setting_stays_readable(String value) {

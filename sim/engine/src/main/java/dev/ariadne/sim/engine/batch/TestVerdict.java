@@ -13,7 +13,7 @@ public sealed interface TestVerdict {
     /** No run has failed, but the runs together show a fault of the test, for example that it has checked nothing. */
     record Rejected(String reason) implements TestVerdict {}
 
-    /** What a test must exercise in order to pass. Each constant includes the demands of those before it. */
+    /** The requirements that a test must meet in order to pass. Each constant includes those of the earlier constants. */
     enum Demand {
         /** A replay is one run of many, so it may exercise nothing. */
         REPLAY,

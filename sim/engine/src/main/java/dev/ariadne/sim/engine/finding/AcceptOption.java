@@ -68,7 +68,7 @@ public record AcceptOption(Mode mode, Set<FindingId> chosen) {
         return line.with(SimOption.ACCEPT, MIGRATE).text();
     }
 
-    /** Returns whether the user has requested an entry for a finding, whatever the file contains. */
+    /** Returns whether the user has selected a finding for acceptance, even if the file has no entry for it. */
     boolean selects(FindingId id) {
         return mode == Mode.ALL || chosen.contains(id);
     }
