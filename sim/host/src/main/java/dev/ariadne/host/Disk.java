@@ -11,6 +11,9 @@ import java.util.List;
  * {@link #syncDirectory} makes its name durable.
  */
 public interface Disk {
+    /** The maximum length of a file name. */
+    int NAME_LENGTH_MAX = 255;
+
     /**
      * Creates an empty file, and opens it for reading and writing.
      *

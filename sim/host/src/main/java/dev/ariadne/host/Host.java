@@ -10,10 +10,19 @@ import java.util.random.RandomGenerator;
  * incarnation of a process has its own host, whose calls have no effect once that incarnation has ended.
  */
 public interface Host {
+    /** The maximum length of a message, 16 MiB. */
+    int MESSAGE_BYTES_MAX = 16 << 20;
+
+    /** The bound of the messages that wait for one destination, and of the jobs that wait for the actors of a process, 16 MiB each. */
+    int BACKLOG_BYTES_MAX = 16 << 20;
+
     /** Returns the ID of the process, to which other processes send their messages. */
     int id();
 
-    /** Returns a number that is 1 in the first boot, and is greater in each later boot of the process. */
+    /**
+     * Returns a number that is 1 in the first boot on a disk, and is greater in each later boot on that disk. It starts at 1 again if the process
+     * returns with an empty disk, so use {@link #draws} for a number that must differ between all boots.
+     */
     int incarnation();
 
     /** Returns the local monotonic time, in nanoseconds since an arbitrary origin. The times of different incarnations are not comparable. */
