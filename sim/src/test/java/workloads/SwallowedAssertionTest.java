@@ -36,7 +36,31 @@ class SwallowedAssertionTest {
     void assertion_that_a_library_catches_fails_the_run() {
         assertThat(RUNS.failure("ignoresTheFuture"))
                 .startsWith("Swallowed assertion: owner ==> expected: <node1> but was: <node2>")
-                .contains("on app, thread main", "The test never saw it, because it went to com.google.common.");
+                .contains("on app, thread main", "The test never saw it, because it went to com.google.common.")
+                .doesNotContain("throw another Error");
+    }
+
+    private static void submit(Sim sim, Runnable listener) {
+        sim.client("app", () -> assertThat(Futures.submit(listener, MoreExecutors.directExecutor()).isDone()).isTrue());
+        sim.run();
+    }
+
+    static void throwsByHand(Sim sim) {
+        submit(sim, () -> {
+            throw new AssertionError();
+        });
+    }
+
+    @Test
+    void error_that_the_test_throws_itself_is_reported_with_the_remedy_for_a_deliberate_one() {
+        assertThat(RUNS.failure("throwsByHand")).startsWith("Swallowed assertion").contains("throw another Error");
+    }
+
+    @SimTest(seeds = 1)
+    void another_error_is_not_a_finding(Sim sim) {
+        submit(sim, () -> {
+            throw new Error();
+        });
     }
 
     static void failsLaterAndCrashes(Sim sim) {

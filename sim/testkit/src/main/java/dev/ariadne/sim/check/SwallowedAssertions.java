@@ -136,6 +136,14 @@ final class SwallowedAssertions {
         retries.clear();
     }
 
+    /** The code of a callback that must not run is the same as that of a callback that tests the library's handling of errors. */
+    private static boolean isThrownByHand(Throwable assertion) {
+        return Arrays.stream(Stacks.of(assertion))
+                .filter(Stacks::isOfProgram)
+                .limit(1)
+                .anyMatch(frame -> !isOfTestLibrary(frame));
+    }
+
     /** Reports the first swallowed assertion. It replaces any other violation, which came later and may be its consequence. */
     void report(Alarms alarms) {
         handled.report(alarms);
@@ -146,14 +154,18 @@ final class SwallowedAssertions {
         Pending first = pending.get(0);
         String detail = String.format(
                 Locale.ROOT,
-                "%s\nThis assertion failed at %.3f s on %s. The test never saw it, because it went to %s.",
+                "%s\nThis assertion failed at %.3f s on %s. The test never saw it, because it went to %s.%s",
                 Objects.requireNonNullElse(
                                 first.assertion.getMessage(),
                                 first.assertion.getClass().getName())
                         .strip(),
                 first.nanos / 1e9,
                 first.thread,
-                first.caller);
+                first.caller,
+                isThrownByHand(first.assertion)
+                        ? " If the test throws this error only to see that the library survives it, throw another"
+                                + " Error instead. An AssertionError means that the line must not run."
+                        : "");
         alarms.raise(GenericCheck.SWALLOWED_ASSERTION, detail, Stacks.of(first.assertion), first.assertion);
     }
 }
