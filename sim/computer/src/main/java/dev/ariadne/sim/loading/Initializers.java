@@ -42,9 +42,9 @@ final class Initializers {
 
     private final Map<Class<?>, ClassState> states = new HashMap<>();
     private final Map<String, ClassState> statesByName = new HashMap<>();
-    private final List<ClassState> shared = new ArrayList<>();
     private final Constants constants;
     private final StateChanges changes;
+    final SharedHelpers shared;
 
     /** Null if a single process uses the classes. */
     private @Nullable OwnClasses own;
@@ -52,22 +52,12 @@ final class Initializers {
     Initializers(ClassSource classes) {
         constants = new Constants(classes);
         changes = new StateChanges(classes, constants.graphs);
+        shared = new SharedHelpers(changes);
     }
 
     /** Gives the test and each process their own static state, until the next {@link #reset}. */
     void separateProcesses(OwnClasses ofTest) {
         own = ofTest;
-    }
-
-    /** Returns a changed field of each class that all processes share. Apart from enums, the classes inside a test are meant to be shared. */
-    Map<Class<?>, String> changedSharedState() {
-        Map<Class<?>, String> changed = new LinkedHashMap<>();
-        for (ClassState state : shared) {
-            changes.changedFields(state, state.copies.get(0)).stream()
-                    .findFirst()
-                    .ifPresent(field -> changed.put(state.type, field));
-        }
-        return changed;
     }
 
     /** Returns the number of classes that any process has initialized. */
@@ -355,8 +345,8 @@ final class Initializers {
         copy.initial = SimThread.simulate(() -> changes.checksums(state, copy));
         Copy ofTest = state.find(InitHooks.TEST);
         if (copy.owner == InitHooks.READY) {
-            if (state.type.isEnum() || !SimThread.simulate(() -> ownClasses.isPartOfTest(state.type))) {
-                shared.add(state);
+            if (!copy.initial.isEmpty() && !SimThread.simulate(() -> ownClasses.isTest(state.type))) {
+                shared.add(state, SimThread.simulate(() -> ownClasses.isInsideTest(state.type)));
             }
         } else if (thread != null && ofTest != null) {
             for (String field : SimThread.simulate(() -> changes.changedFields(state, ofTest))) {

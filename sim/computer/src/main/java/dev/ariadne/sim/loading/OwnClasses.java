@@ -47,11 +47,14 @@ final class OwnClasses {
                 && location.equals(classes.file(Constants.nameOf(type)).map(ClassFile::location));
     }
 
-    /** Returns whether a class is a test or is inside one. */
-    boolean isPartOfTest(Class<?> type) {
+    boolean isTest(Class<?> type) {
+        return !type.isEnum() && isTest(Constants.nameOf(type));
+    }
+
+    boolean isInsideTest(Class<?> type) {
         String name = Constants.nameOf(type);
         int nested = name.indexOf('$');
-        return isTest(name) || (nested > 0 && isTest(name.substring(0, nested)));
+        return nested > 0 && isTest(name.substring(0, nested));
     }
 
     private boolean isTest(String type) {

@@ -88,9 +88,14 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
         initializers.separateProcesses(ofTest);
     }
 
-    /** See {@link Initializers#changedSharedState}. */
-    public Map<Class<?>, String> changedSharedState() {
-        return initializers.changedSharedState();
+    /** See {@link SharedHelpers#inherit}. */
+    public Map<Class<?>, String> inheritSharedState() {
+        return initializers.shared.inherit();
+    }
+
+    /** See {@link SharedHelpers#fileChanges}. */
+    public void fileChanges() {
+        initializers.shared.fileChanges();
     }
 
     /** If later processes cannot reuse these classes, returns the reason. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.loading.ProgramSpace;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.disk.SimDisk;
@@ -52,7 +53,7 @@ final class MachineFiles extends FileCalls {
     private final TreeMap<Integer, FileHandle> open = new TreeMap<>();
     private final List<File> deletedOnExit = new ArrayList<>();
 
-    MachineFiles(Machine machine, ThreadedHost host, Output out, Output err, ActivityLog log) {
+    MachineFiles(Machine machine, ThreadedHost host, ProgramSpace space, Output out, Output err, ActivityLog log) {
         String workingDirectory = machine.body().workingDirectory();
         this.workingDirectory = MachinePaths.of(workingDirectory);
         SimDisk disk = host.disk();
@@ -80,7 +81,10 @@ final class MachineFiles extends FileCalls {
                 machine.usedFiles != null
                         ? machine.usedFiles
                         : machine.machines().inventory.usedFilesOf(machine.body()));
-        files.onChange((change, path) -> machine.startupEvent(change, path, host.worldNow()));
+        files.onChange((change, path) -> {
+ machine.startupEvent(change, path, host.worldNow());
+ space.fileChanges();
+});
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         open.put(0, new StandardStream(out, files.standardChannel(null)));

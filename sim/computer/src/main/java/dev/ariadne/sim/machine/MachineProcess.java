@@ -121,7 +121,7 @@ final class MachineProcess extends JdkState implements Booted {
         out = standard.print();
         err = errors.print();
         firstErr = err;
-        files = new MachineFiles(machine, host, standard, errors, activities);
+        files = new MachineFiles(machine, host, space, standard, errors, activities);
         buffers = new UnflushedBuffers(host, files);
         MachineProcess previous = program.last();
         if (previous != null) {
@@ -193,7 +193,7 @@ final class MachineProcess extends JdkState implements Booted {
 
     /** Reports the static state that this process inherits from the previous one. */
     void reportSharedState() {
-        space.changedSharedState().forEach((type, field) -> {
+        space.inheritSharedState().forEach((type, field) -> {
             if (type.isEnum()) {
                 listener.inheritsEnum(type.getName(), field);
             } else {

@@ -12,6 +12,9 @@ public final class EnumState extends ClassVisitor {
     private static final Pattern IMMUTABLE =
             Pattern.compile(".|Ljava/(lang/(String|Class)|(time|math|util/regex)/.*);|.*Logger;");
 
+    private static final Pattern CHANGE =
+            Pattern.compile("(add|append|clear|compute|merge|offer|poll|pop|push|put|remove|replace|set).*");
+
     private boolean hasVariable;
     private boolean hasObject;
     private int constants;
@@ -20,14 +23,24 @@ public final class EnumState extends ClassVisitor {
         super(Opcodes.ASM9);
     }
 
-    /** @param isLibrary whether an ordinary final field counts only in a singleton, because the other enums of libraries hold constant tables */
+    /** @param isLibrary whether an ordinary final field counts only in a singleton or if a method changes it, because libraries keep constant tables there */
     public static boolean isIn(byte[] file, boolean isLibrary) {
         EnumState state = new EnumState();
         ClassReader reader = new ClassReader(file);
         reader.accept(state, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         boolean hasBodies = (reader.getAccess() & Opcodes.ACC_FINAL) == 0; // a constant's body can declare fields
         return state.hasVariable
-                || (isLibrary ? state.hasObject && state.constants == 1 : state.hasObject || hasBodies);
+                || (isLibrary ? state.hasObject && (state.constants == 1 || changesCollection(file, reader.getClassName())) : state.hasObject || hasBodies);
+    }
+
+    /** Returns whether a method, other than an initializer, both reads a field of the enum and changes a collection. */
+    private static boolean changesCollection(byte[] file, String type) {
+        return UnreadableAttributes.tolerate(file, MethodCode::of).values().stream()
+                .filter(method -> !method.name.startsWith("<"))
+                .filter(method -> method.instructions.stream()
+                        .anyMatch(each -> each.field != null && each.field.owner().equals(type) && !IMMUTABLE.matcher(each.field.type().getDescriptor()).matches()))
+                .flatMap(method -> method.instructions.stream())
+                .anyMatch(call -> call.owner.startsWith("java/util/") && CHANGE.matcher(call.name).matches());
     }
 
     @Override
