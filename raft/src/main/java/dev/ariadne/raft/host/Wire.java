@@ -130,7 +130,9 @@ public final class Wire {
         }
     }
 
-    static Collection<String> names(X509Certificate certificate) throws CertificateParsingException {
+    /** Returns the common name and the alternative names in a certificate. */
+    @Internal
+    public static Collection<String> names(X509Certificate certificate) throws CertificateParsingException {
         TreeSet<String> names = new TreeSet<>();
         try {
             for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {

@@ -21,6 +21,11 @@ public final class SendBacklog {
 
     /** Stops counting a message that has left or was lost. */
     public void remove(int length) {
-        bytes -= length + OVERHEAD_BYTES;
+        remove(1, length);
+    }
+
+    /** Stops counting several messages, given the sum of their lengths. */
+    public void remove(int count, long length) {
+        bytes -= length + (long) count * OVERHEAD_BYTES;
     }
 }

@@ -1,208 +1,430 @@
 package dev.ariadne.host.runtime;
 
+import dev.ariadne.host.Host;
+import dev.ariadne.host.runtime.Outbox.Chunk;
 import dev.ariadne.raft.host.Wire;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.handler.codec.DecoderException;
-import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.handler.timeout.IdleState;
-import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection between two processes. A frame is its length in four bytes, a type in one byte, and a body. The process that dials begins with
- * a greeting, which has the IDs of both processes. With TLS, each side requires a certificate for the ID of its peer.
+ * One TCP connection between two processes, which carries {@link Frames}. With TLS, each side requires a certificate for the ID of its peer.
+ *
+ * <p>The connection reads its socket again only after the program has handled the previous read, so TCP slows down a fast sender. It still sends
+ * heartbeats during such a pause. Timeouts count {@linkplain #tick ticks} instead of time, so a process never blames a peer for its own stall.
  */
-final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
-    static final int MESSAGE_BYTES_MAX = 16 << 20;
-
+final class Connection extends Dispatcher.Source {
     /** A connection ends after this silence. After a partition, a new connection works sooner than TCP's retransmissions would. */
     static final int SILENCE_SECONDS = 5;
 
-    /** Further messages are dropped while this many bytes wait for a slow peer. */
-    private static final int BACKLOG_BYTES_MAX = 16 << 20;
+    /** A transfer is stalled if it moves less than {@link SharedSpace#SMALL_BYTES} in each of this many seconds. */
+    static final int STALL_SECONDS = 2;
 
-    /** The memory that a waiting message needs in addition to its bytes. */
-    private static final int OVERHEAD_BYTES = 100;
-
-    // The types of frames. A new version of the protocol needs another type of greeting.
-    private static final byte GREETING = 'G';
-    private static final byte MESSAGE = 'M';
-    private static final byte HEARTBEAT = 'H';
+    /** A larger read saves system calls, but each paused connection keeps one read in memory. */
+    private static final int READ_BYTES_MAX = 32 << 10;
 
     interface Listener {
-        void accepted(int peer, Connection connection);
+        /** Returns the outbox for a peer that has greeted, or null if the process has too many clients. */
+        @Nullable
+        Outbox accepted(int peer, Connection connection);
 
-        void received(int from, Connection connection, byte[] message);
+        /** Reports the first frame from a peer that this process has dialled. */
+        void confirmed(int peer);
 
-        void closed(int peer, Connection connection);
-
-        void rejected(String reason);
+        /** @param peer null if an accepted connection has ended before its greeting */
+        void closed(@Nullable Integer peer, Connection connection, String reason);
     }
 
-    private final int id;
-    private final Listener listener;
+    /** The parts of a process that all its connections use. */
+    record Context(int id, Wire wire, Dispatcher dispatcher, Delivery delivery, TransportLog log, Listener listener) {}
+
+    private enum State {
+        /** The peer is not verified yet, so messages wait. */
+        OPENING,
+        OPEN,
+        CLOSED
+    }
+
+    private final Context context;
     private final boolean isDialling;
-    private final @Nullable SSLEngine tls;
-    private final List<byte[]> waiting = new ArrayList<>();
-    private long waitingBytes;
+    private final FrameReader reader = new FrameReader();
+    private final Runnable flush = this::flush;
+    private Outbox outbox = new Outbox(null);
+    private State state = State.OPENING;
+    private boolean isConfirmed;
+    private boolean isFlushRequested;
+    private boolean isWriting;
 
     /** Null until an accepted connection has had its greeting. */
     private @Nullable Integer peer;
 
-    /** Null until the peer is verified. */
+    // These fields are null until there is a socket.
     private @Nullable Channel channel;
+    private @Nullable SSLEngine tls;
 
-    private Connection(int id, @Nullable Integer peer, Wire wire, Listener listener) {
-        this.id = id;
+    /** The memory that is reserved for the message that is arriving. */
+    private int reservedBytes;
+
+    private boolean isWaitingForSpace;
+
+    // The progress since the last tick.
+    private long readBytes;
+    private long writtenBytes;
+
+    // The numbers of consecutive ticks in each condition.
+    private int silentTicks;
+    private int waitingTicks;
+    private int slowReadTicks;
+    private int slowWriteTicks;
+
+    private Connection(Context context, @Nullable Integer peer) {
+        this.context = context;
         this.peer = peer;
-        this.listener = listener;
         isDialling = peer != null;
-        tls = wire.newEngine(isDialling);
+        isConfirmed = !isDialling;
     }
 
-    static Connection dialled(int id, int peer, Wire wire, Listener listener) {
-        return new Connection(id, peer, wire, listener);
+    static Connection dialled(Context context, int peer) {
+        return new Connection(context, peer);
     }
 
-    static Connection accepted(int id, Wire wire, Listener listener) {
-        return new Connection(id, null, wire, listener);
+    static Connection accepted(Context context) {
+        return new Connection(context, null);
     }
 
-    void send(byte[] message) {
-        if (channel != null) {
-            write(MESSAGE, message);
-        } else if (waitingBytes < BACKLOG_BYTES_MAX) {
-            waiting.add(message);
-            waitingBytes += message.length + OVERHEAD_BYTES;
+    /** Returns the handler for the pipeline of this connection's socket. */
+    ChannelHandler newHandler() {
+        return new SocketEvents();
+    }
+
+    /** Copies the message, which is written at the end of the turn. Returns false if the backlog is full. */
+    boolean trySend(byte[] message) {
+        boolean isAdded = outbox.tryAdd(message);
+        requestFlush();
+        return isAdded;
+    }
+
+    private void requestFlush() {
+        if (!isFlushRequested) {
+            isFlushRequested = true;
+            context.dispatcher().flushLater(flush);
         }
     }
 
-    private void write(byte type, byte[] body) {
-        if (channel != null && channel.isActive() && channel.isWritable()) {
-            ByteBuffer header = ByteBuffer.allocate(5).putInt(1 + body.length).put(type);
-            var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(header.array(), body), channel.voidPromise());
-        }
-    }
-
-    @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        context.channel()
-                .config()
-                .setWriteBufferWaterMark(new WriteBufferWaterMark(BACKLOG_BYTES_MAX / 2, BACKLOG_BYTES_MAX));
-        context.pipeline().addFirst(new LengthFieldBasedFrameDecoder(5 + MESSAGE_BYTES_MAX, 0, 4, 0, 4));
-        context.pipeline().addFirst(new IdleStateHandler(SILENCE_SECONDS, 1, 0));
-        if (tls != null) {
-            context.pipeline().addFirst(new SslHandler(tls));
-        }
-    }
-
-    @Override
-    public void channelActive(ChannelHandlerContext context) throws IOException {
-        if (isDialling && tls == null) {
-            greet(context);
-        }
-    }
-
-    @Override
-    public void userEventTriggered(ChannelHandlerContext context, Object event) throws IOException {
-        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess() && isDialling) {
-            greet(context);
-        } else if (event instanceof IdleStateEvent idle) {
-            if (idle.state() == IdleState.WRITER_IDLE) {
-                write(HEARTBEAT, new byte[0]);
+    /** Passes one chunk at a time to Netty, so that the backlog stays in the outbox, where it is counted. */
+    private void flush() {
+        isFlushRequested = false;
+        while (state == State.OPEN && !isWriting) {
+            Chunk chunk = outbox.poll();
+            if (chunk == null) {
+                return;
+            }
+            isWriting = true;
+            ChannelFuture write =
+                    channel().writeAndFlush(Unpooled.wrappedBuffer(chunk.bytes.array(), 0, chunk.bytes.position()));
+            if (write.isDone()) {
+                endWrite(chunk, write);
             } else {
-                close(context);
+                write.addListener(done -> {
+                    endWrite(chunk, write);
+                    requestFlush();
+                });
             }
         }
     }
 
-    private void greet(ChannelHandlerContext context) throws IOException {
-        int to = Objects.requireNonNull(peer);
-        if (isCertified(context, to)) {
-            channel = context.channel();
-            write(GREETING, ByteBuffer.allocate(8).putInt(id).putInt(to).array());
-            waiting.forEach(this::send);
-            waiting.clear();
+    private void endWrite(Chunk chunk, ChannelFuture write) {
+        isWriting = false;
+        if (!write.isSuccess()) {
+            close(describe(write.cause()));
+        } else if (state == State.OPEN) {
+            writtenBytes += chunk.bytes.position();
+            outbox.written(chunk);
         }
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws IOException {
-        if (!context.channel().isOpen()) {
-            return; // the decoder still passes on the frames that followed a rejected one
+    boolean runNext() {
+        if (state == State.CLOSED) {
+            return false;
+        } else if (!reader.readHeader()) {
+            return awaitBytes();
+        } else if (!isLegal(reader.type(), reader.length())) {
+            reject("does not follow the protocol");
+            return false;
+        } else if (!isConfirmed) {
+            isConfirmed = true;
+            context.listener().confirmed(peer());
         }
-        byte type = frame.isReadable() ? frame.readByte() : 0;
-        if (peer == null && type == GREETING && frame.readableBytes() == 8) {
-            accept(context, frame.readInt(), frame.readInt());
-        } else if (peer == null || channel == null || (type != MESSAGE && type != HEARTBEAT)) {
-            reject(context, "does not follow the protocol");
-        } else if (type == MESSAGE) {
-            listener.received(peer, this, ByteBufUtil.getBytes(frame));
+        if (reader.type() == Frames.MESSAGE) {
+            return readMessage();
         }
+        byte[] body = reader.readBody();
+        if (body == null) {
+            return awaitBytes();
+        } else if (reader.type() == Frames.GREETING) {
+            ByteBuffer ids = ByteBuffer.wrap(body);
+            accept(ids.getInt(), ids.getInt());
+        }
+        return true;
     }
 
-    private void accept(ChannelHandlerContext context, int from, int to) throws IOException {
-        if (to != id || from == id) {
-            reject(context, "is process " + from + ", and expects process " + to + " at this address");
-        } else if (isCertified(context, from)) {
-            peer = from;
-            channel = context.channel();
-            listener.accepted(from, this);
+    private boolean isLegal(byte type, int length) {
+        if (state == State.OPENING) {
+            return !isDialling && type == Frames.GREETING && length == Frames.GREETING_BYTES;
         }
+        return type == Frames.MESSAGE
+                ? length >= 0 && length <= Host.MESSAGE_BYTES_MAX
+                : type == Frames.HEARTBEAT && length == 0;
     }
 
-    private boolean isCertified(ChannelHandlerContext context, int process) throws IOException {
-        if (tls == null) {
+    private boolean readMessage() {
+        Delivery delivery = context.delivery();
+        isWaitingForSpace = false;
+        if (delivery.pauses(this)) {
+            slowReadTicks = 0;
+            return false;
+        } else if (reservedBytes == 0 && reader.length() > SharedSpace.SMALL_BYTES && !reader.hasBody()) {
+            if (!reserve()) {
+                return !isWaitingForSpace;
+            }
+        }
+        byte[] message = reader.readBody();
+        if (message == null) {
+            return awaitBytes();
+        }
+        delivery.deliver(peer(), message);
+        if (reservedBytes == 0) {
             return true;
         }
-        Collection<String> names = Wire.names(tls.getSession());
-        boolean isNamed = names.contains("node-" + process);
-        if (!isNamed) {
-            reject(context, "has a certificate for " + names + ", but needs one for node-" + process);
-        }
-        return isNamed;
+        releaseReservation();
+        context.dispatcher().wake(this); // the connections that have waited for the space come first
+        return false;
     }
 
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof DecoderException || cause instanceof SSLException) {
-            reject(context, "has caused " + Objects.requireNonNullElse(cause.getCause(), cause));
+    /** Reserves memory for the current message. After a long wait, drops the message instead, so that the smaller ones behind it can pass. */
+    private boolean reserve() {
+        if (context.delivery().tryReserve(this, reader.length())) {
+            reservedBytes = reader.length();
+            slowReadTicks = 0;
+        } else if (waitingTicks < SILENCE_SECONDS) {
+            isWaitingForSpace = true;
+            return false;
         } else {
-            close(context);
+            reader.skipBody();
+            context.log().dropped(1, peer(), "too many large messages were arriving at once");
+        }
+        waitingTicks = 0;
+        return reservedBytes > 0;
+    }
+
+    private void releaseReservation() {
+        context.delivery().release(reservedBytes);
+        reservedBytes = 0;
+    }
+
+    private boolean awaitBytes() {
+        channel().config().setAutoRead(true);
+        return false;
+    }
+
+    private void greet() {
+        if (isCertified(peer())) {
+            state = State.OPEN;
+            ByteBuffer ids = ByteBuffer.allocate(Frames.GREETING_BYTES);
+            outbox.addFirst(
+                    Frames.GREETING, ids.putInt(context.id()).putInt(peer()).array());
+            requestFlush();
         }
     }
 
-    private void reject(ChannelHandlerContext context, String reason) {
-        listener.rejected("the peer at " + context.channel().remoteAddress() + " " + reason);
-        close(context);
+    private void accept(int from, int to) {
+        if (to != context.id() || from == context.id()) {
+            reject("is process " + from + ", and expects process " + to + " at this address");
+        } else if (isCertified(from)) {
+            Outbox granted = context.listener().accepted(from, this);
+            if (granted == null) {
+                reject("is one client too many");
+                return;
+            }
+            peer = from;
+            outbox = granted;
+            state = State.OPEN;
+            sendHeartbeat(); // confirms the connection
+        }
     }
 
-    /** Closes at once. TLS would first try to say goodbye to a peer that may not be reading. */
-    private static void close(ChannelHandlerContext context) {
-        var unused = context.pipeline().firstContext().close();
+    private boolean isCertified(int process) {
+        try {
+            Collection<String> names = tls == null ? null : Wire.names(tls.getSession());
+            if (names == null || names.contains("node-" + process)) {
+                return true;
+            }
+            reject("has a certificate for " + names + ", but needs one for node-" + process);
+        } catch (SSLPeerUnverifiedException e) {
+            reject("has no usable certificate: " + e.getMessage());
+        }
+        return false;
     }
 
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        if (peer != null) {
-            listener.closed(peer, this);
+    private void sendHeartbeat() {
+        outbox.addFirst(Frames.HEARTBEAT, new byte[0]);
+        requestFlush();
+    }
+
+    /** Is called once a second. */
+    void tick() {
+        if (channel == null || !channel.isActive()) {
+            return; // connecting has its own timeout
+        }
+        boolean isReading = channel.config().isAutoRead();
+        silentTicks += isReading || state == State.OPENING ? 1 : 0;
+        waitingTicks += isWaitingForSpace ? 1 : 0;
+        slowReadTicks = isReading && readBytes < SharedSpace.SMALL_BYTES ? slowReadTicks + 1 : 0;
+        slowWriteTicks = isWriting && writtenBytes < SharedSpace.SMALL_BYTES ? slowWriteTicks + 1 : 0;
+        readBytes = 0;
+        writtenBytes = 0;
+        if (silentTicks > SILENCE_SECONDS) {
+            close("it has not responded for " + SILENCE_SECONDS + " s");
+        } else if (slowReadTicks >= STALL_SECONDS
+                && reservedBytes > 0
+                && context.delivery().isSpaceScarce()) {
+            reject("has stalled in a large message, while other messages need the memory");
+        } else if (slowWriteTicks >= STALL_SECONDS && outbox.occupiesScarceSpace()) {
+            reject("does not read its messages, while other clients need the memory");
+        } else if (state == State.OPEN && outbox.bytes() == 0) {
+            sendHeartbeat();
+        }
+    }
+
+    /** Closes the connection with a warning. The reason completes a sentence whose subject is the peer. */
+    void reject(String reason) {
+        if (state != State.CLOSED) {
+            context.log().rejected("the peer at " + channel().remoteAddress() + " " + reason);
+            close("it " + reason);
+        }
+    }
+
+    /** Closes the connection, and drops the messages that wait for it. Further calls have no effect. */
+    void close(String reason) {
+        if (state == State.CLOSED) {
+            return;
+        }
+        state = State.CLOSED;
+        reader.close();
+        context.delivery().remove(this);
+        if (reservedBytes > 0) {
+            releaseReservation();
+        }
+        int lost = outbox.close();
+        if (lost > 0) {
+            context.log().dropped(lost, peer(), "the peer was unreachable");
+        }
+        ChannelHandlerContext first =
+                channel == null ? null : channel.pipeline().firstContext();
+        if (first != null) {
+            var unused = first.close(); // bypasses TLS, which would say goodbye to a peer that may not be reading
+        }
+        context.listener().closed(peer, this, reason);
+    }
+
+    static String describe(Throwable error) {
+        return Objects.requireNonNullElse(error.getMessage(), "the connection was closed");
+    }
+
+    private int peer() {
+        return Objects.requireNonNull(peer);
+    }
+
+    private Channel channel() {
+        return Objects.requireNonNull(channel);
+    }
+
+    private final class SocketEvents extends ChannelInboundHandlerAdapter {
+        @Override
+        public void handlerAdded(ChannelHandlerContext handler) {
+            channel = handler.channel();
+            channel.config()
+                    .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(512, 2048, READ_BYTES_MAX))
+                    .setWriteBufferWaterMark(new WriteBufferWaterMark(0, 4 * Outbox.CHUNK_BYTES));
+            tls = context.wire().newEngine(isDialling);
+            if (tls != null) {
+                handler.pipeline().addFirst(new SslHandler(tls));
+            }
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext handler) {
+            if (isDialling && tls == null && state == State.OPENING) {
+                greet();
+            }
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext handler, Object event) {
+            boolean isSecured = event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess();
+            if (isSecured && isDialling && state == State.OPENING) {
+                greet();
+            }
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext handler, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            if (state == State.CLOSED) {
+                bytes.release();
+                return;
+            }
+            readBytes += bytes.readableBytes();
+            reader.add(handler.alloc(), bytes);
+            handler.channel().config().setAutoRead(false);
+            context.dispatcher().wake(Connection.this);
+        }
+
+        /** Any byte shows that the peer is alive, even if it completes no frame or TLS record. It does not extend the time for the greeting. */
+        @Override
+        public void channelReadComplete(ChannelHandlerContext handler) {
+            if (state == State.OPEN) {
+                silentTicks = 0;
+            }
+        }
+
+        /** Only the responses of TLS itself can exceed the limit of Netty's buffer, because it gets one chunk at a time. */
+        @Override
+        public void channelWritabilityChanged(ChannelHandlerContext handler) {
+            if (handler.channel().isActive() && !handler.channel().isWritable()) {
+                reject("does not read the responses to its TLS requests");
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
+            if (cause instanceof IOException && !(cause instanceof SSLException)) {
+                close(describe(cause));
+            } else {
+                reject("has caused " + Objects.requireNonNullElse(cause.getCause(), cause));
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext handler) {
+            close("the connection was closed");
         }
     }
 }

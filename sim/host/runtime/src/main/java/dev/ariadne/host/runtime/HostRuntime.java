@@ -11,13 +11,12 @@ import dev.ariadne.raft.host.Wire;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,19 +29,19 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A process listens at the address of its own ID. A process whose ID has no address is a client, which other processes can reach only after it
- * has sent them a message. The process stops if the program halts or throws.
+ * has sent them a message. The process stops if the program halts or throws, or if its directory is deleted or replaced.
  *
  * @param <B> the type of the running program
  */
 public final class HostRuntime<B extends Booted> implements Closeable {
     private final Threads threads;
+    private final RealHost host;
     private final B program;
-    private final Set<Runnable> openCalls = ConcurrentHashMap.newKeySet();
 
-    private HostRuntime(Threads threads, B program) {
+    private HostRuntime(Threads threads, RealHost host, B program) {
         this.threads = threads;
+        this.host = host;
         this.program = program;
-        threads.onStop(() -> openCalls.forEach(Runnable::run));
     }
 
     /**
@@ -54,17 +53,18 @@ public final class HostRuntime<B extends Booted> implements Closeable {
      */
     public static <B extends Booted> HostRuntime<B> start(int id, Path directory, String addresses, Program<B> program)
             throws IOException {
-        return boot(id, directory, parse(addresses), null, program);
+        return boot(id, directory, addresses, null, Threads.STOP_TIMEOUT, program);
     }
 
     /**
      * Starts a process that may listen at any address.
      *
      * @param wire {@link Wire#tls}, with a certificate for {@code node-ID}, or {@link Wire#PLAIN} if every host on the network is trusted
+     * @throws IOException if the certificate is for another ID, if the directory or the address cannot be used, or if the boot fails
      */
     public static <B extends Booted> HostRuntime<B> start(
             int id, Path directory, String addresses, Wire wire, Program<B> program) throws IOException {
-        return boot(id, directory, parse(addresses), wire, program);
+        return boot(id, directory, addresses, wire, Threads.STOP_TIMEOUT, program);
     }
 
     private static Map<Integer, Address> parse(String addresses) {
@@ -81,71 +81,60 @@ public final class HostRuntime<B extends Booted> implements Closeable {
         return all;
     }
 
-    private static <B extends Booted> HostRuntime<B> boot(
-            int id, Path directory, Map<Integer, Address> addresses, @Nullable Wire wire, Program<B> program)
+    static <B extends Booted> HostRuntime<B> boot(
+            int id, Path directory, String addresses, @Nullable Wire wire, Duration stopTimeout, Program<B> program)
             throws IOException {
-        Threads threads = new Threads(id);
+        Map<Integer, Address> parsed = parse(addresses);
+        Threads threads = new Threads(id, stopTimeout);
         try {
-            Transport transport = new Transport(id, addresses, wire, threads);
-            RealDisk disk = new RealDisk(directory);
-            threads.onStop(disk);
-            RealHost host = new RealHost(id, disk.countBoot(id), disk, transport, threads);
+            RealHost host = new RealHost(id, directory, parsed, wire, threads);
             CompletableFuture<B> booted = new CompletableFuture<>();
-            threads.onStop(() -> abort(booted));
-            threads.post(() -> {
-                B running = program.boot(host);
-                transport.deliverTo(running);
-                booted.complete(running);
-            });
-            return new HostRuntime<>(threads, booted.join());
+            threads.afterLoop(() -> Calls.abort(booted));
+            threads.post(() -> booted.complete(host.boot(program)));
+            return new HostRuntime<>(threads, host, booted.join());
         } catch (CompletionException e) {
             threads.close();
-            throw threads.failure();
+            throw threads.stop.await().orElseThrow();
         } catch (IOException | RuntimeException | Error e) {
             threads.close();
             throw e;
         }
     }
 
-    private static void abort(CompletableFuture<?> call) {
-        call.completeExceptionally(new IOException("the process has stopped"));
-    }
-
     /**
-     * Calls the program on its event loop. Any thread may call this method, for example to send a request through a client.
+     * Calls the program on its event loop. Any thread may call this method, for example to send a request through a client. The method blocks while
+     * 4,096 calls are waiting for the loop, unless the caller is an event loop or an actor.
      *
-     * @return a future with the result of the request. It fails if the request throws, or if the process stops first.
+     * @return a future with the result of the request, whose callbacks may run on the event loop. It fails if the request throws, if the process
+     *     stops first, or if 65,536 earlier calls are still incomplete.
      */
     public <T extends @Nullable Object> CompletableFuture<T> call(
             Function<? super B, ? extends CompletionStage<T>> request) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Runnable abort = () -> abort(result);
-        openCalls.add(abort);
-        threads.post(() -> {
-            var unused = CompletableFuture.completedFuture(program)
-                    .thenCompose(request)
-                    .handle((value, error) -> {
-                        openCalls.remove(abort);
-                        return error == null ? result.complete(value) : result.completeExceptionally(error);
-                    });
-        });
-        if (threads.isStopping()) {
-            openCalls.remove(abort);
-            abort.run();
-        }
-        return result;
+        return host.calls.add(() -> request.apply(program));
     }
 
     /**
-     * Waits until the process has stopped.
+     * Returns the number of messages that this process has dropped, because a peer was unreachable or a queue was full. Messages that the network
+     * loses after they have left the process are not counted. Any thread may call this method.
+     */
+    public long droppedMessages() {
+        return host.log.droppedMessages();
+    }
+
+    /**
+     * Waits until the process has stopped. Like {@link #close}, this method waits at most ten seconds for a job that is still running.
      *
-     * @throws IOException if the program has halted or thrown, so that a main method ends with the status 1
+     * @throws IOException if the process has failed or a job is still running, so that a main method ends with the status 1
+     * @throws IllegalStateException if the caller is the event loop or an actor of this process
      */
     public void await() throws IOException, InterruptedException {
         threads.await();
     }
 
-    /** Stops the process, waits for the running jobs of its actors, and releases its port and its directory. Do not call this method from the program. */
+    /**
+     * Stops the process, and releases its port and its directory. This method waits at most ten seconds for the running jobs of actors. If a job
+     * takes longer, the directory stays locked until that job ends. On the event loop or in an actor of this process, the method returns at once.
+     */
     @Override
     public void close() {
         threads.close();

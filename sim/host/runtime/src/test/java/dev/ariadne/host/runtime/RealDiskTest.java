@@ -17,9 +17,15 @@ class RealDiskTest {
     @TempDir
     Path directory;
 
+    private final StopSignal stop = new StopSignal(4);
+
+    private RealDisk open() throws IOException {
+        return new RealDisk(directory, stop, () -> true);
+    }
+
     @Test
     void a_log_keeps_its_length_if_the_process_ends_without_closing_it() throws IOException {
-        try (RealDisk disk = new RealDisk(directory)) {
+        try (RealDisk disk = open()) {
             DiskFile log = disk.create("log");
             for (int i = 0; i < 5; i++) {
                 log.write(log.size(), ByteBuffer.allocate(10));
@@ -31,7 +37,7 @@ class RealDiskTest {
 
     @Test
     void two_handles_see_the_same_file() throws IOException {
-        try (RealDisk disk = new RealDisk(directory)) {
+        try (RealDisk disk = open()) {
             DiskFile writer = disk.create("file");
             DiskFile reader = disk.open("file");
             writer.truncate(7);
@@ -43,7 +49,7 @@ class RealDiskTest {
 
     @Test
     void missing_and_existing_names_have_their_own_exceptions() throws IOException {
-        try (RealDisk disk = new RealDisk(directory)) {
+        try (RealDisk disk = open()) {
             disk.create("a");
             assertThatThrownBy(() -> disk.create("a")).isInstanceOf(FileAlreadyExistsException.class);
             assertThatThrownBy(() -> disk.open("b")).isInstanceOf(NoSuchFileException.class);
@@ -55,13 +61,14 @@ class RealDiskTest {
     @Test
     void boots_are_counted_outside_the_files_of_the_program() throws IOException {
         for (int boot = 1; boot <= 3; boot++) {
-            try (RealDisk disk = new RealDisk(directory)) {
+            try (RealDisk disk = open()) {
                 assertThat(disk.countBoot(4)).isEqualTo(boot);
                 assertThat(disk.list()).isEmpty();
             }
         }
-        try (RealDisk disk = new RealDisk(directory)) {
-            assertThatThrownBy(() -> disk.countBoot(5)).hasMessageContaining("belongs to process-4");
+        try (RealDisk disk = open()) {
+            assertThatThrownBy(() -> disk.countBoot(5))
+                    .hasMessageEndingWith("belongs to process 4: give each ID its own directory");
         }
     }
 }
