@@ -29,14 +29,17 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +68,7 @@ class HistoryWorkloadTest {
 
         RegisterClient(Host host) {
             this.host = host;
-            request = 1_000_000 * host.incarnation();
+            request = host.draws("requests").nextInt();
         }
 
         CompletableFuture<Integer> perform(Call call) {
@@ -200,6 +203,77 @@ class HistoryWorkloadTest {
         Sim sim = replay(simulation, "op 1000000 node5 write 7", "op 2000000 node5 read");
         assertThat(sim.violation()).isNull();
         assertThat(operations()).map(Operation::outcome).startsWith(Outcome.UNKNOWN, Outcome.OK);
+    }
+
+    @Test
+    void a_crash_of_a_client_is_indeterminate_whatever_its_future_or_the_declared_exceptions_say() throws Exception {
+        Simulation simulation = sim -> {
+            startServer(sim, Bug.NONE);
+            workload = HistoryWorkload.of(sim, Models.register(0L), HistoryWorkloadTest::generate)
+                    .hostClients(List.of(5), RegisterClient::new, (client, call) -> {
+                        CompletableFuture<Integer> result = client.perform(call);
+                        sim.after(Duration.ofMillis(20), () -> result.completeExceptionally(new IOException()));
+                        return result;
+                    })
+                    .treatAsFailed(IOException.class);
+            workload.run(FAULTS);
+        };
+        Sim sim = replay(simulation, "fault 1000001 wipe node=5 down=50000000", "op 1000000 node5 write 7");
+        assertThat(sim.violation()).isNull();
+        assertThat(operations()).map(Operation::outcome).startsWith(Outcome.UNKNOWN, Outcome.OK);
+    }
+
+    @Test
+    void a_client_that_a_fault_has_crashed_restarts_for_its_final_operations() throws Exception {
+        Sim sim = replay(register(Bug.NONE), "fault 5000000 wipe node=5 down=999000000000", "op 1000000 node5 read");
+        assertThat(sim.violation()).isNull();
+        assertThat(sim.supervisor().process(5).incarnations()).isEqualTo(2);
+    }
+
+    @Test
+    void faults_that_crash_servers_find_request_numbers_that_repeat_on_an_empty_disk() throws Exception {
+        assertThat(violations(Faults.of(FaultKind.KILL), host -> 1_000_000 * host.incarnation()))
+                .isNotEmpty()
+                .allMatch(detail -> detail.contains("not linearizable"));
+        assertThat(violations(
+                        Faults.of(FaultKind.KILL),
+                        host -> host.draws("requests").nextInt()))
+                .isEmpty();
+        assertThat(violations(Faults.of(FaultKind.PARTITION), host -> 0)).isEmpty();
+    }
+
+    /** Runs some seeds against a register that repeats its response to a request number which it has seen. */
+    private static List<String> violations(Faults faults, ToIntFunction<Host> firstRequest) throws Exception {
+        Simulation simulation = sim -> {
+            int[] durable = {0};
+            Map<Integer, Integer> responses = new TreeMap<>();
+            sim.start(1, host -> (from, message) -> {
+                ByteBuffer in = ByteBuffer.wrap(message);
+                int request = in.getInt();
+                int value = in.getInt();
+                int response = responses.computeIfAbsent(request, any -> durable[0] = value == 0 ? durable[0] : value);
+                host.send(from, message(request, response), "response");
+            });
+            HistoryWorkload.of(sim, Models.register(0L), HistoryWorkloadTest::generate)
+                    .hostClients(
+                            List.of(5),
+                            host -> {
+                                RegisterClient client = new RegisterClient(host);
+                                client.request = firstRequest.applyAsInt(host);
+                                return client;
+                            },
+                            RegisterClient::perform)
+                    .run(faults.during(Duration.ofSeconds(2)));
+        };
+        List<String> details = new ArrayList<>();
+        for (long seed = 1; seed <= 12; seed++) {
+            Sim sim = Sim.play(simulation, seed, Budget.USUAL, new Trace());
+            Optional.ofNullable(sim.violation()).ifPresent(violation -> details.add(violation.detail()));
+            Sim replayed = Sim.play(simulation, Simulator.of(sim).plan(), Budget.USUAL, new Trace());
+            assertThat(replayed.world().trace().hash())
+                    .isEqualTo(sim.world().trace().hash());
+        }
+        return details;
     }
 
     @Test

@@ -40,4 +40,33 @@ public final class ActorBacklog {
     public void removeJobs(long weight) {
         bytes -= weight;
     }
+
+    /** Returns the object that runs the result handlers of a batch, given the sum of its weights and the number of its jobs. */
+    public Results resultsOf(long weight, int jobs) {
+        return new Results((int) (weight / jobs) - SendBacklog.OVERHEAD_BYTES, jobs);
+    }
+
+    /**
+     * Passes the messages that a batch retains on to the jobs that its results cause. Each result gets the average, so a weight cannot grow in a
+     * cycle of jobs and results.
+     */
+    public final class Results {
+        private final int averageBytes;
+        private int sharesLeft;
+
+        private Results(int averageBytes, int shares) {
+            this.averageBytes = averageBytes;
+            sharesLeft = shares;
+        }
+
+        public void handle(Runnable handler) {
+            unchargedBytes = sharesLeft > 0 ? averageBytes : 0;
+            sharesLeft = Math.max(0, sharesLeft - 1);
+            try {
+                handler.run();
+            } finally {
+                unchargedBytes = 0;
+            }
+        }
+    }
 }

@@ -4,7 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** An open file of a {@link Disk}. Positions and sizes count bytes. */
+/**
+ * An open file of a {@link Disk}. Positions and sizes count bytes, and a negative one causes an {@link IllegalArgumentException}. Once the file is
+ * closed, every call other than {@code close} throws an {@link IOException}.
+ */
 public interface DiskFile extends Closeable {
     long size() throws IOException;
 

@@ -8,6 +8,9 @@ import java.util.random.RandomGenerator;
 /**
  * A program's only access to its surroundings. The boot, the messages, the timers and the results of actors all run on one event loop. Each
  * incarnation of a process has its own host, whose calls have no effect once that incarnation has ended.
+ *
+ * <p>The simulator and the production runtime both enforce the rules of this package. Only the event loop may send, set or cancel a timer, start an
+ * actor or submit a job; an actor gets an {@link IllegalStateException}. No argument may be null.
  */
 public interface Host {
     /** The maximum length of a message, 16 MiB. */
@@ -25,23 +28,44 @@ public interface Host {
      */
     int incarnation();
 
-    /** Returns the local monotonic time, in nanoseconds since an arbitrary origin. The times of different incarnations are not comparable. */
+    /**
+     * Returns the local monotonic time, in nanoseconds since an arbitrary origin. The times of different incarnations are not comparable.
+     * The time may or may not advance while a handler runs.
+     */
     long now();
 
-    /** Runs an action once the local clock has advanced by a delay. */
+    /**
+     * Runs an action once the local clock has advanced by at least the given delay. Timers with the same delay run in the order of their creation.
+     *
+     * @throws IllegalArgumentException if the delay is negative
+     */
     Timer after(long delayNanos, Runnable action);
 
     /**
-     * Sends a message, which the network may delay, lose, duplicate or reorder.
+     * Sends a copy of a message, which the network may delay, lose, duplicate or reorder. The messages of the boot leave when it has returned. Even
+     * a healthy network silently drops a message in these cases:
+     *
+     * <ul>
+     *   <li>No process has the ID.
+     *   <li>{@link #BACKLOG_BYTES_MAX} bytes already wait for the destination, which may be this process. Each message counts 100 bytes more than
+     *       its length. So send large data in parts, and wait for acknowledgements.
+     *   <li>The backlogs for all clients together would exceed 40 MiB, and the backlog for this client would exceed 4 KiB.
+     *   <li>The destination is a <em>client</em>, which is a process without an address, and its current incarnation has not sent a message to
+     *       this process. Two clients never reach each other.
+     * </ul>
      *
      * @param label names the kind of the message in traces
+     * @throws IllegalArgumentException if the message is longer than {@link #MESSAGE_BYTES_MAX}
      */
     void send(int to, byte[] message, String label);
 
     /** Returns the disk of the process. Disk calls block, so use the disk only during the boot and in {@linkplain #startActor actors}. */
     Disk disk();
 
-    /** Returns a new random generator. Its numbers depend on the label and on the incarnation, and are not suitable for secrets. */
+    /**
+     * Returns a new random generator, whose numbers are not suitable for secrets. Within an incarnation, the same label gives the same numbers.
+     * They differ between labels, processes and boots, even if two boots have the same {@link #incarnation} number.
+     */
     RandomGenerator draws(String label);
 
     /**
@@ -59,8 +83,12 @@ public interface Host {
      * Starts an actor, a worker that runs alongside the event loop. The actor takes all queued jobs as one batch. It must share only immutable
      * jobs and results with the loop, and must not send messages or set timers.
      *
+     * <p>No message is delivered while {@link #BACKLOG_BYTES_MAX} bytes of jobs wait for the actors of the process, but timers and results are. A
+     * job counts 100 bytes, and the first job that the handler of a message submits also counts the length of that message. A job that
+     * the handler of a result submits inherits that length, so the bound also covers a pipeline of actors.
+     *
      * @param name must be unique within the incarnation
-     * @param batch receives the jobs, in order, and a consumer for the results
+     * @param batch receives the jobs, in order and in an unmodifiable list, and a consumer for the results
      * @param onResult handles the results on the loop, one at a time and in order
      * @return a consumer that submits jobs and never blocks
      */

@@ -1,9 +1,11 @@
 package dev.ariadne.host;
 
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The checks of a program's calls. The simulated host and the real one both call them, so a mistake has the same exception in both places.
@@ -60,8 +62,20 @@ public final class HostContract {
     /** Checks the caller of a method of {@link Disk} or {@link DiskFile}, other than {@code close}. */
     public static void checkMayBlock(boolean isBootOrActor) {
         if (!isBootOrActor) {
-            throw new IllegalStateException("a disk call blocks, so only the boot or an actor may make it");
+            throw blocksLoop("a disk call");
         }
+    }
+
+    /** Like {@link #checkMayBlock(boolean)}, for a host that can name the call. */
+    public static void checkMayBlock(boolean isBootOrActor, String call, String file) {
+        if (!isBootOrActor) {
+            throw blocksLoop(call + " of '" + file + "'");
+        }
+    }
+
+    private static IllegalStateException blocksLoop(String call) {
+        return new IllegalStateException(call + " on the event loop would block it:"
+                + " use the disk only during the boot, or in an actor (Host.startActor)");
     }
 
     /** Checks a position in a file, or the length of a file. */
@@ -74,17 +88,12 @@ public final class HostContract {
     /**
      * Checks a name that a program passes to its {@link Disk}. The name of an existing file is always valid.
      *
-     * @param existing the names of the disk's files
+     * @param existing the names of the disk's files, in their natural order
      */
-    public static void checkFileName(String name, Iterable<String> existing) {
+    public static void checkFileName(String name, NavigableSet<String> existing) {
         Objects.requireNonNull(name, "a file name must not be null");
-        String similar = null;
-        for (String other : existing) {
-            if (other.equals(name)) {
-                return;
-            } else if (other.equalsIgnoreCase(name)) {
-                similar = other;
-            }
+        if (existing.contains(name)) {
+            return;
         }
         if (name.length() > Disk.NAME_LENGTH_MAX) {
             throw invalid(name, "must have at most " + Disk.NAME_LENGTH_MAX + " characters");
@@ -94,9 +103,25 @@ public final class HostContract {
                     "must consist of ASCII letters, digits, '_', '-' and '.', and must not begin or end with a dot");
         } else if (DEVICE_NAME.matcher(name).matches()) {
             throw invalid(name, "must not be the name of a device on Windows");
-        } else if (similar != null) {
+        }
+        String similar = findIgnoringCase(name, "", existing);
+        if (similar != null) {
             throw invalid(name, "must differ from '" + similar + "' in more than case, which macOS and Windows ignore");
         }
+    }
+
+    /** Extends the prefix by each spelling of the next character, for as long as an existing name begins with it. */
+    private static @Nullable String findIgnoringCase(String name, String prefix, NavigableSet<String> existing) {
+        String next = existing.ceiling(prefix);
+        if (next == null || !next.startsWith(prefix)) {
+            return null;
+        } else if (prefix.length() == name.length()) {
+            return next.equals(prefix) ? next : null;
+        }
+        char lower = Character.toLowerCase(name.charAt(prefix.length()));
+        char upper = Character.toUpperCase(lower);
+        String found = findIgnoringCase(name, prefix + lower, existing);
+        return found != null || upper == lower ? found : findIgnoringCase(name, prefix + upper, existing);
     }
 
     private static IllegalArgumentException invalid(String name, String rule) {

@@ -7,6 +7,6 @@ package dev.ariadne.host;
  */
 @FunctionalInterface
 public interface Program<B extends Booted> {
-    /** Boots an incarnation. The boot may use the disk. Messages, timers and jobs wait until it has returned. If it throws, the process stops. */
+    /** Boots an incarnation. The boot may use the disk. Messages, timers and jobs wait until it has returned. If it throws or returns null, the process stops. */
     B boot(Host host) throws Exception;
 }

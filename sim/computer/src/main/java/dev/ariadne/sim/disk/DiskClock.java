@@ -1,8 +1,8 @@
 package dev.ariadne.sim.disk;
 
-import static com.google.common.base.Preconditions.checkState;
 import static com.google.common.base.Verify.verify;
 
+import dev.ariadne.host.HostContract;
 import dev.ariadne.sim.disk.TimedDiskFault.Kind;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
@@ -81,12 +81,7 @@ final class DiskClock {
         if (cursor == null) {
             return lastEnd;
         }
-        checkState(
-                cursor.isRunning(),
-                "%s of '%s' on the event loop: a disk blocks, and nothing else could happen meanwhile. Use it while"
-                        + " booting, or in an actor (Host.startActor)",
-                what,
-                name);
+        HostContract.checkMayBlock(cursor.isRunning(), what, name);
         if (isShared) {
             cursor.advance(Math.max(0, lastEnd - cursor.now()));
         }

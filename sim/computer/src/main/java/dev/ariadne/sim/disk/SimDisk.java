@@ -3,6 +3,7 @@ package dev.ariadne.sim.disk;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.host.Disk;
+import dev.ariadne.host.HostContract;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Mixer;
@@ -43,6 +44,7 @@ public final class SimDisk implements Disk {
     private long lostByPower;
     private int powerLosses;
     private int wipes;
+    private int boots;
     private long finishedUntil;
 
     /** The durable state before a wipe; null if the disk was not wiped. */
@@ -111,6 +113,12 @@ public final class SimDisk implements Disk {
         calls.transfers.complete = names;
     }
 
+    /** Counts a boot, and returns its number. The count is durable at once, and is lost with the medium. */
+    @Internal
+    public int countBoot() {
+        return ++boots;
+    }
+
     /** Attaches the disk to a new incarnation of the process. Files that were opened earlier are no longer usable. */
     @Internal
     public void attach(Cursor cursor, Draws latency) {
@@ -162,6 +170,7 @@ public final class SimDisk implements Disk {
     /** Creates an empty file, open for reading and writing. Fails if the name exists. */
     @Override
     public DiskFile create(String name) throws IOException {
+        checkName(name);
         long start = calls.begin("create", name);
         long end = clock.end(DiskCall.META, start, 0);
         if (names.root.visible.containsKey(name)) {
@@ -175,6 +184,7 @@ public final class SimDisk implements Disk {
     /** Opens an existing file for reading and writing. */
     @Override
     public DiskFile open(String name) throws IOException {
+        checkName(name);
         calls.metaCall("open", name);
         return new DiskFile(calls, existing(name), name, FILE_BYTES_MAX);
     }
@@ -182,6 +192,8 @@ public final class SimDisk implements Disk {
     /** Renames a file atomically, and replaces an existing target. */
     @Override
     public void rename(String from, String to) throws IOException {
+        checkName(from);
+        checkName(to);
         long start = calls.begin("rename", from);
         long end = clock.end(DiskCall.META, start, 0);
         calls.rename(start, end, names.root, from, names.root, to, existing(from));
@@ -189,6 +201,7 @@ public final class SimDisk implements Disk {
 
     @Override
     public void delete(String name) throws IOException {
+        checkName(name);
         long start = calls.begin("delete", name);
         long end = clock.end(DiskCall.META, start, 0);
         calls.unlink(start, end, names.root, name, existing(name));
@@ -205,6 +218,10 @@ public final class SimDisk implements Disk {
     @Override
     public void syncDirectory() throws IOException {
         calls.sync(names.root, "", "the directory");
+    }
+
+    private void checkName(String name) {
+        HostContract.checkFileName(name, names.root.visible.navigableKeySet());
     }
 
     private SimFile existing(String name) throws NoSuchFileException {
@@ -264,6 +281,7 @@ public final class SimDisk implements Disk {
     @Internal
     public void replace() {
         calls.erase();
+        boots = 0;
         wiped = null;
         clock.swapCursor(null);
     }
@@ -343,6 +361,7 @@ public final class SimDisk implements Disk {
     public void wipe() {
         SimDisk before = durableAt(calls.world.now());
         calls.erase();
+        boots = 0;
         wiped = before;
         wipes++;
     }

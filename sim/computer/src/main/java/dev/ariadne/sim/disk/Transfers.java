@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.host.HostContract;
 import dev.ariadne.sim.disk.TimedDiskFault.Kind;
 import dev.ariadne.sim.world.Mixer;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class Transfers {
     }
 
     int read(SimFile file, String name, long position, ByteBuffer into) throws IOException {
-        checkArgument(position >= 0, "position %s of %s is negative", position, name);
+        HostContract.checkPosition(position);
         int there = (int) Math.min(into.remaining(), Math.max(0, file.size() - position));
         long start = calls.begin("read", name);
         calls.collect(file, position, position + there);
@@ -58,7 +59,7 @@ final class Transfers {
 
     int write(SimFile file, String name, long position, ByteBuffer from) throws IOException {
         int asked = from.remaining();
-        checkArgument(position >= 0, "write of %s bytes at %s of %s", asked, position, name);
+        HostContract.checkPosition(position);
         byte[] bytes = new byte[asked];
         from.get(from.position(), bytes);
         long start = calls.begin("write", name);
@@ -116,7 +117,7 @@ final class Transfers {
     }
 
     void truncate(SimFile file, String name, long size) throws IOException {
-        checkArgument(size >= 0, "length %s of %s", size, name);
+        HostContract.checkPosition(size);
         long start = calls.begin("truncate", name);
         calls.collect(file, size, Long.MAX_VALUE);
         long end = clock.end(DiskCall.WRITE, start, 0);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.network;
 
+import dev.ariadne.host.SendBacklog;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayDeque;
@@ -36,6 +37,9 @@ final class Link {
 
     /** The messages that a clog has held and that are not delivered yet, in order of arrival. */
     final ArrayDeque<Message> held = new ArrayDeque<>();
+
+    /** Counts the messages in flight. Their receiver adds those that have arrived and wait for it. */
+    final SendBacklog backlog = new SendBacklog();
 
     /** Whether the delivery of the first held message is scheduled. */
     boolean releasing;

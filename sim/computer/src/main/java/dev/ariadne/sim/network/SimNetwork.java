@@ -2,6 +2,7 @@ package dev.ariadne.sim.network;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.host.SendBacklog;
 import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.MovableEvent;
@@ -112,26 +113,28 @@ public final class SimNetwork {
         Link.Fate fate = link.next(world);
         link.sent++;
         byte[] copy = message.clone();
+        link.backlog.add(copy.length);
         record(EventKind.SEND, link, copy, label);
         if (link.cuts > 0) {
             link.cutOff++;
-            record(EventKind.CUT, link, copy, label);
+            leave(EventKind.CUT, link, copy, label);
             return;
         }
         long departure = link.depart(world.now(), copy.length);
         if (departure < 0) {
             link.overflowed++;
-            record(EventKind.OVERFLOW, link, copy, label);
+            leave(EventKind.OVERFLOW, link, copy, label);
             return;
         }
         long arrival = departure + link.permanentNanos + fate.delay();
         if (fate.secondAfter() >= 0) {
             link.duplicated++;
+            link.backlog.add(copy.length);
             deliver(link, arrival + fate.secondAfter(), copy.clone(), label);
         }
         if (fate.isLost()) {
             link.lost++;
-            record(EventKind.LOSE, link, copy, label);
+            leave(EventKind.LOSE, link, copy, label);
             return;
         }
         if (fate.isDamaged() && copy.length > 0) {
@@ -140,6 +143,26 @@ public final class SimNetwork {
             copy[at] ^= (byte) (1 + (fate.where() >>> 32) % 255);
         }
         deliver(link, link.arrival(arrival), copy, label);
+    }
+
+    /** Returns the backlog of a link. The network only counts it, and the host of the sender enforces its bound. */
+    @Internal
+    public SendBacklog backlog(int from, int to) {
+        return link(from, to).backlog;
+    }
+
+    /** Counts and traces a message that the host of its sender has dropped, with {@link EventKind#OVERFLOW} or {@link EventKind#NOBODY}. */
+    @Internal
+    public void discard(EventKind kind, int from, int to, byte[] message, String label, String reason) {
+        Link link = link(from, to);
+        link.sent++;
+        if (kind == EventKind.OVERFLOW) {
+            link.overflowed++;
+        } else {
+            link.unreceived++;
+        }
+        record(EventKind.SEND, link, message, label);
+        world.trace().recordUnhashed(world.now(), kind.label(), from, to, Mixer.hash(message), label + reason);
     }
 
     private void deliver(Link link, long time, byte[] message, String label) {
@@ -193,7 +216,7 @@ public final class SimNetwork {
         @Override
         public void drop() {
             link.lost++;
-            record(EventKind.LOSE, link, message, label);
+            leave(EventKind.LOSE, link, message, label);
         }
 
         @Override
@@ -206,6 +229,7 @@ public final class SimNetwork {
         @Override
         public Arrival copy() {
             link.duplicated++;
+            link.backlog.add(message.length);
             return new Delivery(link, connection, message.clone(), label);
         }
 
@@ -213,7 +237,7 @@ public final class SimNetwork {
         public void deliver() {
             if (connection != link.connection) {
                 link.reset++;
-                record(EventKind.RESET, link, message, label);
+                leave(EventKind.RESET, link, message, label);
             } else {
                 arrive(link, message, label);
             }
@@ -234,13 +258,13 @@ public final class SimNetwork {
         Receiver receiver = receiver(link.to);
         if (link.cuts > 0) {
             link.cutOff++;
-            record(EventKind.CUT, link, message, label);
+            leave(EventKind.CUT, link, message, label);
         } else if (receiver == null) {
             link.unreceived++;
-            record(EventKind.NOBODY, link, message, label);
+            leave(EventKind.NOBODY, link, message, label);
         } else {
             link.delivered++;
-            record(EventKind.ARRIVE, link, message, label);
+            leave(EventKind.ARRIVE, link, message, label);
             arrivingLabel = label;
             receiver.receive(link.from, message);
         }
@@ -265,6 +289,12 @@ public final class SimNetwork {
 
     private @Nullable Receiver receiver(int endpoint) {
         return endpoint < receivers.length ? receivers[endpoint] : null;
+    }
+
+    /** Records that a message is no longer in flight. */
+    private void leave(EventKind kind, Link link, byte[] message, String label) {
+        link.backlog.remove(message.length);
+        record(kind, link, message, label);
     }
 
     private void record(EventKind kind, Link link, byte[] message, String label) {
@@ -376,7 +406,7 @@ public final class SimNetwork {
         link.connection++;
         for (Link.Message message : link.held) {
             link.reset++;
-            record(EventKind.RESET, link, message.bytes(), message.label());
+            leave(EventKind.RESET, link, message.bytes(), message.label());
         }
         link.held.clear();
     }

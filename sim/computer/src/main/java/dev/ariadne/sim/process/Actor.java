@@ -1,5 +1,7 @@
 package dev.ariadne.sim.process;
 
+import dev.ariadne.host.ActorBacklog.Results;
+import dev.ariadne.host.HostContract;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ final class Actor<J, A> {
     private final Consumer<A> onAnswer;
     private final Draws handOff;
     private List<J> queue = new ArrayList<>();
+    private long queuedWeight;
 
     /** Whether the actor is working or about to wake up. */
     private boolean busy;
@@ -36,8 +39,10 @@ final class Actor<J, A> {
     }
 
     void submit(J job) {
+        HostContract.checkJob(job);
         incarnation.checkOnLoop("submit a job");
         queue.add(job);
+        queuedWeight += incarnation.jobs.addJob();
         if (incarnation.process.observer != null) {
             incarnation.process.observer.submitsJob();
         }
@@ -60,20 +65,24 @@ final class Actor<J, A> {
         incarnation.trace().continueFrom(cause);
         List<J> jobs = List.copyOf(queue);
         queue = new ArrayList<>();
+        incarnation.jobs.removeJobs(queuedWeight);
+        Results results = incarnation.jobs.resultsOf(queuedWeight, jobs.size());
+        queuedWeight = 0;
+        incarnation.mailbox.resume();
         Supervisor supervisor = incarnation.supervisor;
         long now = supervisor.world.now();
         supervisor.world.align(handOff, now);
         long nanos = supervisor.handOffNanos(handOff) * incarnation.process.handOffFactor;
-        incarnation.at(now + (long) (nanos * supervisor.jobsRunAt()), () -> run(jobs, now, now + nanos));
+        incarnation.at(now + (long) (nanos * supervisor.jobsRunAt()), () -> run(jobs, results, now, now + nanos));
     }
 
-    private void run(List<J> jobs, long begun, long start) {
+    private void run(List<J> jobs, Results results, long begun, long start) {
         Cursor cursor = incarnation.cursor;
         Throwable cause = null;
         cursor.open(start, begun);
         incarnation.enterActor(name);
         try {
-            batch.accept(jobs, this::post);
+            batch.accept(jobs, answer -> post(results, answer));
         } catch (Throwable e) {
             cause = e;
         }
@@ -93,8 +102,9 @@ final class Actor<J, A> {
         });
     }
 
-    private void post(A answer) {
+    private void post(Results results, A answer) {
         incarnation.atFromJob(
-                incarnation.cursor.now(), () -> incarnation.dispatch("answer", () -> onAnswer.accept(answer)));
+                incarnation.cursor.now(),
+                () -> incarnation.dispatch("answer", () -> results.handle(() -> onAnswer.accept(answer))));
     }
 }

@@ -1,11 +1,13 @@
 package dev.ariadne.sim.process;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Verify.verify;
 import static dev.ariadne.sim.world.Event.BOOTED;
 
+import dev.ariadne.host.ActorBacklog;
+import dev.ariadne.host.HostContract;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.network.Receiver;
+import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.EventKind;
@@ -44,8 +46,13 @@ final class Incarnation implements ThreadedHost, Receiver {
     final Supervisor supervisor;
     final SimProcess process;
     final Cursor cursor = new Cursor();
+    final ActorBacklog jobs = new ActorBacklog();
+    final Mailbox mailbox;
 
+    /** Counts all starts of the process, and so identifies this incarnation in traces and random streams. */
     private final int number;
+
+    private final int numberOnDisk;
     private final TreeSet<String> actors = new TreeSet<>();
 
     /** Timers, ordered by local time. Only the earliest timer has an alarm in the world's event queue. */
@@ -83,6 +90,8 @@ final class Incarnation implements ThreadedHost, Receiver {
         this.supervisor = supervisor;
         this.process = process;
         this.number = number;
+        numberOnDisk = process.disk().countBoot();
+        mailbox = new Mailbox(this, jobs);
     }
 
     // Lifecycle.
@@ -213,13 +222,11 @@ final class Incarnation implements ThreadedHost, Receiver {
     public void receive(int from, byte[] message) {
         Booted receiver = booted;
         verify(receiver != null, "message for a process that is not up");
-        String label = supervisor.network.arrivingLabel();
-        dispatch("receive", () -> {
-            if (process.observer != null) {
-                process.observer.receives(from, label);
-            }
-            receiver.receive(from, message);
-        });
+        if (process.isEventDriven()) {
+            mailbox.receive(receiver, from, message);
+        } else {
+            dispatch("receive", () -> receiver.receive(from, message));
+        }
     }
 
     @Override
@@ -294,6 +301,7 @@ final class Incarnation implements ThreadedHost, Receiver {
             booted.ended();
         }
         held.clear();
+        mailbox.clear();
         timers.clear(); // they refer to the objects of the process
         if (alarm != null) {
             alarm.cancel();
@@ -334,7 +342,7 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     @Override
     public int incarnation() {
-        return number;
+        return numberOnDisk;
     }
 
     @Override
@@ -344,13 +352,13 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     @Override
     public Timer after(long delayNanos, Runnable action) {
-        checkArgument(delayNanos >= 0, "delay %s is negative", delayNanos);
+        HostContract.checkTimer(delayNanos, action);
         checkOnLoop("set a timer");
         sampleCaller();
         if (process.observer != null) {
             process.observer.setsTimer(delayNanos);
         }
-        Timer timer = new Timer(supervisor.world.following(action));
+        Timer timer = new Timer(supervisor.world.following(action), () -> checkOnLoop("cancel a timer"));
         if (delayNanos <= DELAY_MAX_NANOS) {
             timers.add(now() + delayNanos, timer);
             setAlarm();
@@ -360,6 +368,7 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     @Override
     public void send(int to, byte[] message, String label) {
+        HostContract.checkMessage(message, label);
         checkOnLoop("send");
         sampleCaller();
         if (cursor.isRunning()) {
@@ -371,9 +380,12 @@ final class Incarnation implements ThreadedHost, Receiver {
     }
 
     private void transmit(int to, byte[] message, String label) {
-        supervisor.network.send(id(), to, message, label);
-        if (process.observer != null) {
-            process.observer.sends(to, label);
+        ProgramObserver observer = process.observer;
+        if (observer == null) {
+            supervisor.network.send(id(), to, message, label);
+        } else if (to >= 0 && to < SimNetwork.ENDPOINTS_MAX) { // no process has any other ID
+            mailbox.send(to, message, label);
+            observer.sends(to, label);
         }
     }
 
@@ -409,7 +421,7 @@ final class Incarnation implements ThreadedHost, Receiver {
     @Override
     public <J, A> Consumer<J> startActor(String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> onAnswer) {
         checkOnLoop("start an actor");
-        checkArgument(actors.add(name), "there is an actor %s already", name);
+        HostContract.addActor(actors, name, batch, onAnswer);
         return new Actor<>(this, name, batch, onAnswer)::submit;
     }
 
@@ -424,6 +436,11 @@ final class Incarnation implements ThreadedHost, Receiver {
     @Override
     public World world() {
         return supervisor.world;
+    }
+
+    @Override
+    public int starts() {
+        return number;
     }
 
     @Override
@@ -487,7 +504,7 @@ final class Incarnation implements ThreadedHost, Receiver {
     }
 
     void checkOnLoop(String what) {
-        verify(actor == null, "an actor of process %s may not %s", id(), what);
+        HostContract.checkOnLoop(actor == null, id(), what);
     }
 
     // Timers.

@@ -38,6 +38,9 @@ public final class SimProcess {
     /** Whether the process is exempt from faults, for example because it runs test code. */
     boolean spared;
 
+    /** See {@link Supervisor#declareClient}. */
+    boolean isClient;
+
     boolean retired;
 
     boolean isPoweredOff;
@@ -68,7 +71,7 @@ public final class SimProcess {
         return disk;
     }
 
-    /** Returns how many times the process has booted. */
+    /** Returns how many times the process has booted, including the boots on disks that it has lost. */
     public int incarnations() {
         return incarnations;
     }

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /** Starts, crashes and pauses simulated processes, and injects faults into their clocks. */
 public final class Supervisor {
@@ -90,6 +91,11 @@ public final class Supervisor {
         return process;
     }
 
+    @Nullable
+    SimProcess find(int id) {
+        return processes.get(id);
+    }
+
     /** Returns all processes, ordered by id. */
     public Collection<SimProcess> processes() {
         return Collections.unmodifiableCollection(processes.values());
@@ -112,6 +118,17 @@ public final class Supervisor {
     @Internal
     public void declareEventDriven(int id, ProgramObserver observer) {
         process(id).observer = observer;
+    }
+
+    /** Declares that an event-driven program has no address. Only the servers to which its current incarnation has sent a message can reach it. */
+    @Internal
+    public void declareClient(int id) {
+        process(id).isClient = true;
+    }
+
+    @Internal
+    public boolean isClient(int id) {
+        return process(id).isClient;
     }
 
     /** Prevents faults from restarting a process, including faults that are already planned. */
@@ -176,7 +193,7 @@ public final class Supervisor {
         if (incarnation != null) {
             end(incarnation, crash);
             Event.Lifecycle ended =
-                    new Event.Lifecycle(incarnation.incarnation(), crash.name(), crash == Crash.POWER_FAILURE);
+                    new Event.Lifecycle(incarnation.starts(), crash.name(), crash == Crash.POWER_FAILURE);
             world.trace()
                     .recordLifecycle(
                             world.now(), EventKind.CRASH, id, process.disk().digest(), ended);
@@ -361,7 +378,7 @@ public final class Supervisor {
     }
 
     private void record(EventKind kind, Incarnation incarnation, String reason) {
-        Event.Lifecycle value = new Event.Lifecycle(incarnation.incarnation(), reason, false);
+        Event.Lifecycle value = new Event.Lifecycle(incarnation.starts(), reason, false);
         world.trace().recordLifecycle(world.now(), kind, incarnation.id(), 0, value);
     }
 

@@ -19,6 +19,9 @@ public interface ThreadedHost extends Host {
 
     World world();
 
+    /** Returns how often the process has started. Unlike {@link #incarnation}, this number keeps growing when the process loses its disk. */
+    int starts();
+
     /** Returns the ID that the operating system has given to this process. */
     long processId();
 

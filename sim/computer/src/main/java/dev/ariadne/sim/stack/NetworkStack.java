@@ -168,7 +168,7 @@ public final class NetworkStack implements Booted {
 
     /** Creates a ping that can send echo requests to an address. The address must pass {@link #checkRoute}. */
     public Ping ping(IpAddress target, Runnable onReply) {
-        Ping ping = new Ping(this, ((long) host.incarnation() << 32) + pingsStarted++, target, onReply);
+        Ping ping = new Ping(this, ((long) starts() << 32) + pingsStarted++, target, onReply);
         pings.put(ping.id, ping);
         return ping;
     }
@@ -534,5 +534,10 @@ public final class NetworkStack implements Booted {
                 host.send(neighbour, message, p.label());
             }
         }
+    }
+
+    /** Returns a number that is greater in each later boot, even after the loss of the disk. */
+    int starts() {
+        return host instanceof ThreadedHost threaded ? threaded.starts() : host.incarnation();
     }
 }

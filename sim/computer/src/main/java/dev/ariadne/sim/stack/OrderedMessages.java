@@ -31,7 +31,6 @@ public final class OrderedMessages implements Booted {
     private static final StackSettings SETTINGS =
             StackSettings.USUAL.withPatience(500_000_000, PATIENCE_NANOS, PATIENCE_NANOS);
 
-    private final Host host;
     private final NetworkStack stack;
     private final TcpListener listener;
     private final Map<Integer, MessageWriter> writers = new TreeMap<>();
@@ -45,7 +44,6 @@ public final class OrderedMessages implements Booted {
     private int opened;
 
     public OrderedMessages(Host host) throws BindException {
-        this.host = host;
         stack = new NetworkStack(host, SETTINGS);
         listener = stack.bind(PORT).listen(Integer.MAX_VALUE);
         listener.onChange(this::accept);
@@ -68,7 +66,7 @@ public final class OrderedMessages implements Booted {
 
     private MessageWriter open(int to) {
         try {
-            long name = ((long) host.incarnation() << Integer.SIZE) + ++opened;
+            long name = ((long) stack.starts() << Integer.SIZE) + ++opened;
             return new MessageWriter(stack.connect(new HostPort(to, PORT)), name, () -> broken(to));
         } catch (BindException e) {
             throw new AssertionError("no port is left for " + to, e);

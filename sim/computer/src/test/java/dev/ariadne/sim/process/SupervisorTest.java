@@ -371,7 +371,7 @@ class SupervisorTest {
             return receiver();
         });
         world.runUntil(10_000_000);
-        assertThat(told).containsExactly("started 1", "failed an actor of process 0 may not send");
+        assertThat(told).containsExactly("started 1", "failed only the event loop of process 0 may send");
     }
 
     @Test

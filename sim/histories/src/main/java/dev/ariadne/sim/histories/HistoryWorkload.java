@@ -93,7 +93,7 @@ public final class HistoryWorkload {
     }
 
     /**
-     * Adds event-driven clients, which get only network faults. Each client has one operation in flight at a time.
+     * Adds event-driven clients, as {@link Sim#startClient} does. Each client has one operation in flight at a time.
      *
      * @param ids the IDs of the new processes
      * @param perform starts an operation on the client's event loop. The client completes the future with the output, or fails it when it gives up.

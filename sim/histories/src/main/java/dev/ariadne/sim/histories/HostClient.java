@@ -39,17 +39,15 @@ final class HostClient<C extends Booted> {
         this.sim = sim;
         this.perform = perform;
         this.history = history;
-        process = sim.start(id, host -> {
+        process = sim.startClient(id, host -> {
             C booted = boot.boot(host);
             program = booted;
             if (inFlight != null) {
-                complete(null, new IOException("the client has crashed"));
+                record(Outcome.UNKNOWN, null, new IOException("the client has crashed"));
             }
             host.after(0, this::invokeDue);
             return booted;
         });
-        sim.supervisor().spare(id);
-        sim.nemesis().addClientProgram(id);
         HistoryHarness.of(sim).addProgram(name());
     }
 
@@ -90,7 +88,11 @@ final class HostClient<C extends Booted> {
                 call.function(),
                 call.input(),
                 sim.world().now());
+        int incarnation = process.incarnations();
         perform.apply(Objects.requireNonNull(program), call).whenComplete((output, failure) -> {
+            if (process.incarnations() != incarnation || process.state() == SimProcess.State.DOWN) {
+                return; // the crash has made the operation indeterminate
+            }
             try {
                 complete(output, failure instanceof CompletionException ? failure.getCause() : failure);
             } catch (RuntimeException | Error e) {
@@ -107,6 +109,10 @@ final class HostClient<C extends Booted> {
         Outcome outcome = failure == null
                 ? Outcome.OK
                 : failure instanceof Exception exception ? history.outcomeOf(exception) : Outcome.UNKNOWN;
+        record(outcome, output, failure);
+    }
+
+    private void record(Outcome outcome, @Nullable Object output, @Nullable Throwable failure) {
         history.complete(
                 Objects.requireNonNull(inFlight),
                 outcome,

@@ -268,6 +268,17 @@ public final class Sim {
     }
 
     /**
+     * Adds and starts an event-driven program that has no address in production. A server can reach this client only after its current incarnation
+     * has sent that server a message, and other clients never can. Random faults hit its links. If they can crash servers, some runs also restart
+     * the client, usually with an empty disk.
+     */
+    public SimProcess startClient(int id, Program program) {
+        SimProcess process = start(id, program);
+        simulator.nemesis.addClientProgram(id); // the messages of the boot leave later
+        return process;
+    }
+
+    /**
      * Chooses the file system of all machines. Without this call, each seed chooses ext4 or XFS. Programs written against {@code Host} always
      * use the strict model.
      *

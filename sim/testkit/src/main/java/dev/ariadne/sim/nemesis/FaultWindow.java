@@ -451,6 +451,12 @@ public final class FaultWindow {
             clientPauses = new ClientPauses(
                     scope.pausableClients(), faults.outageMaxNanos(), world.draws("faults.client-pauses", world.now()));
         }
+        if (faults.victims().isEmpty()
+                && faults.kinds().stream()
+                        .anyMatch(kind -> FaultGenerator.endsProcess(kind) && allKinds.contains(kind.name()))) {
+            new ClientRestarts(world, supervisor, faults, this::mayGenerate, line -> inject(null, line))
+                    .start(nemesis.clientPrograms(), endNanos);
+        }
         Duration interval = faults.interval();
         if (!scope.programs().isEmpty()) {
             startAdversary(allKinds);

@@ -84,15 +84,17 @@ public final class Nemesis {
         ofPrograms.watch(node);
     }
 
-    /** Lets the network faults hit the links of a spared program, as they hit the links of a client machine. */
-    @Internal
-    public void addClientProgram(int node) {
-        clientPrograms.add(node);
-    }
-
+    /** Returns the event-driven clients. They are spared, but get network faults and {@link ClientRestarts}. */
     @Internal
     public List<Integer> clientPrograms() {
         return List.copyOf(clientPrograms);
+    }
+
+    @Internal
+    public void addClientProgram(int node) {
+        supervisor.spare(node);
+        supervisor.declareClient(node);
+        clientPrograms.add(node);
     }
 
     /** Makes disk corruption subject to an atlas. Without one, all corruption is permitted. */
@@ -282,6 +284,7 @@ public final class Nemesis {
             supervisor.process(id).disk().faults().clear();
             ofProcesses.heal(id);
         }
+        ofProcesses.restartClients();
     }
 
     private void keepUp(List<Integer> core) {

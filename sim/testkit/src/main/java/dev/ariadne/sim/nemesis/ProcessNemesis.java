@@ -9,7 +9,9 @@ import dev.ariadne.sim.world.World;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /** Injects process and clock faults. */
@@ -23,6 +25,9 @@ final class ProcessNemesis {
 
     /** The incarnation that most recently received a stop fault while it was paused, by node. */
     private final Map<Integer, Integer> stoppedWhilePaused = new TreeMap<>();
+
+    /** The event-driven clients that a fault has crashed, and that have not restarted yet. */
+    private final Set<Integer> crashedClients = new TreeSet<>();
 
     private Targets targets = word -> OptionalInt.empty();
 
@@ -148,7 +153,13 @@ final class ProcessNemesis {
         return process(node).state() == State.PAUSED;
     }
 
+    /** Restarts the clients that a fault has crashed. A client that the test has stopped stays down. */
+    void restartClients() {
+        List.copyOf(crashedClients).forEach(this::restart);
+    }
+
     void restart(int node) {
+        crashedClients.remove(node);
         if (!isDown(node) || supervisor.isRetired(node)) {
             return;
         }
@@ -170,6 +181,9 @@ final class ProcessNemesis {
 
     private void crash(FaultCase it, int node, Crash kind, long downNanos) {
         it.feel(!isDown(node));
+        if (supervisor.isClient(node) && !isDown(node)) {
+            crashedClients.add(node);
+        }
         supervisor.crash(node, kind);
         agenda.endOutageAfter(downNanos, id -> id == node, () -> restart(node));
     }
