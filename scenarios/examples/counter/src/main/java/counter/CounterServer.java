@@ -24,6 +24,10 @@ public class CounterServer {
                 .start();
         var http = HttpServer.create(Address.parse(args[3]).resolve(), 0);
         http.createContext("/", call -> {
+            if (call.getRequestHeaders().containsKey("Origin")) { // sent by a web page
+                call.sendResponseHeaders(403, -1);
+                return;
+            }
             var result = call.getRequestMethod().equals("POST") ? node.execute(INCREMENT) : node.read(Counter::value);
             Object body = result.handle((value, e) -> e == null ? value : e).join();
             call.sendResponseHeaders(body instanceof Long ? 200 : 503, 0);

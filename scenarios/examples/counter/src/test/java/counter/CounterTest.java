@@ -58,6 +58,19 @@ class CounterTest {
         Linearizability.assertHolds(new CounterModel(), history);
     }
 
+    @SimTest(seeds = 1, hangSeconds = 300)
+    void web_page_cannot_increment(Sim sim) {
+        sim.cluster("n", 1, CounterServer.class, CounterTest::arguments).readyOnPort(8000);
+        sim.awaitReady();
+        String response = sim.call(() -> {
+            try (Socket socket = new Socket("n1", 8000)) {
+                socket.getOutputStream().write("POST / HTTP/1.0\r\nOrigin: null\r\n\r\n".getBytes(UTF_8));
+                return new String(socket.getInputStream().readAllBytes(), UTF_8);
+            }
+        });
+        assertTrue(response.startsWith("HTTP/1.1 403"), response);
+    }
+
     @Test
     void snapshot_restores_the_value() {
         Counter original = new Counter();

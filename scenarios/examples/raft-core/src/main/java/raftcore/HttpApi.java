@@ -4,6 +4,7 @@ import static dev.ariadne.raft.membership.ConfChange.Kind.ADD_VOTER;
 import static dev.ariadne.raft.membership.ConfChange.Kind.REMOVE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.raft.host.Address;
@@ -49,7 +50,9 @@ public record HttpApi(RaftLoop raft, KeyValueMap map) {
         String path = call.getRequestURI().getRawPath().substring(1);
         byte[] body = call.getRequestBody().readNBytes(VALUE_BYTES_MAX + 1);
         try {
-            if (body.length > VALUE_BYTES_MAX) {
+            if (isFromBrowser(call.getRequestHeaders())) {
+                respond(call, 403, "requests from browsers are rejected; use a client such as curl");
+            } else if (body.length > VALUE_BYTES_MAX) {
                 respond(call, 413, "the body exceeds " + VALUE_BYTES_MAX + " bytes");
             } else if (call.getRequestMethod().equals("GET")) {
                 raft.catchUp().join();
@@ -65,6 +68,16 @@ public record HttpApi(RaftLoop raft, KeyValueMap map) {
             boolean hadNoEffect = e.getCause() instanceof RejectedExecutionException;
             respond(call, hadNoEffect ? 503 : 504, hadNoEffect ? e.getCause().getMessage() : "timed out");
         }
+    }
+
+    /**
+     * Any web page can make a browser send requests to this server. A browser that omits {@code Sec-Fetch-Site} still
+     * sends {@code Accept-Language}. Node.js sends that header too, but together with {@code Sec-Fetch-Mode}.
+     */
+    private static boolean isFromBrowser(Headers headers) {
+        return headers.containsKey("Origin")
+                || headers.containsKey("Sec-Fetch-Site")
+                || (headers.containsKey("Accept-Language") && !headers.containsKey("Sec-Fetch-Mode"));
     }
 
     private void write(String method, String path, byte[] body) {
@@ -97,6 +110,7 @@ public record HttpApi(RaftLoop raft, KeyValueMap map) {
 
     private static void respond(HttpExchange call, int status, byte[] body) throws IOException {
         try (call) {
+            call.getResponseHeaders().set("Cross-Origin-Resource-Policy", "same-origin");
             call.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
             call.getResponseBody().write(body);
         }

@@ -6,6 +6,7 @@ import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Models;
@@ -68,6 +69,21 @@ class ClusterTest {
 
         Linearizability.assertHolds(Models.register(), history);
         sim.sometimes("a new member installs a snapshot", nodes.machine(5).log().contains("installing"));
+    }
+
+    @SimTest(seeds = 1, hangSeconds = 300)
+    void requests_from_browsers_are_rejected(Sim sim) {
+        sim.cluster("n", 1, HttpApi.class, ClusterTest::arguments).readyOnPort(8000);
+        sim.awaitReady();
+        for (String header : List.of("Origin: null", "Sec-Fetch-Site: cross-site", "Accept-Language: en")) {
+            String response = sim.call(() -> {
+                try (Socket socket = new Socket("n1", 8000)) {
+                    socket.getOutputStream().write(("GET /a HTTP/1.0\r\n" + header + "\r\n\r\n").getBytes(UTF_8));
+                    return new String(socket.getInputStream().readAllBytes(), UTF_8);
+                }
+            });
+            assertTrue(response.startsWith("HTTP/1.1 403"), response);
+        }
     }
 
     /** Nodes 1 to 3 found the cluster. The other nodes start without founders, and wait until they are added. */

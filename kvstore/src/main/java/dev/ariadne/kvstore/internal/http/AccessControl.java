@@ -135,10 +135,7 @@ public final class AccessControl {
     private AccessLevel needed(String method, String target) {
         String path = target.indexOf('?') < 0 ? target : target.substring(0, target.indexOf('?'));
         boolean isGet = method.equals("GET") || method.equals("HEAD");
-        if (isGet
-                && (path.equals(OperationsApi.HEALTH)
-                        || path.equals(OperationsApi.READY)
-                        || (path.equals(OperationsApi.METRICS) && isLoopback))) {
+        if (OperationsApi.isProbe(method, path) || (isGet && path.equals(OperationsApi.METRICS) && isLoopback)) {
             return AccessLevel.NOTHING;
         } else if (path.startsWith(V1Api.V1)) {
             boolean isAdministration = path.equals(V1Api.SNAPSHOT) || path.startsWith(MEMBERS);

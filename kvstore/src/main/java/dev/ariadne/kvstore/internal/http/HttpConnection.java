@@ -267,8 +267,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             }
             return;
         }
-        ApiResponse given = HttpApi.inFormOf(
-                request.target(), answer == null ? ApiResponse.line(500, "internal error: " + bug) : answer);
+        ApiResponse whole = answer == null ? ApiResponse.line(500, "internal error: " + bug) : answer;
+        ApiResponse given =
+                request.hidesReason() ? BrowserGuard.withoutReason(whole) : HttpApi.inFormOf(request.target(), whole);
         boolean keepAlive = request.keepAlive() && !lastAnswer;
         turn(Phase.WRITING);
         if (isForHead(request)) {

@@ -24,7 +24,7 @@ final class HttpResponses {
     private static final String END = "\r\n";
 
     /** Enough for the status line and headers of a response about a key. The buffer grows for longer ones. */
-    private static final int HEAD_BYTES = 224;
+    private static final int HEAD_BYTES = 256;
 
     // Each part after the status line starts with the end of the previous line.
     private static final byte[] OK = statusLine(200);
@@ -34,6 +34,9 @@ final class HttpResponses {
     private static final byte[] BEFORE_TAG = encode(END + TagConditions.ETAG + ": \"");
     private static final byte[] BEFORE_REVISION = encode("\"" + END + "Revision: ");
     private static final byte[] END_OF_HEAD = encode(END + END);
+
+    /** Stops a browser from passing a response to a page of another site; see {@link BrowserGuard}. */
+    private static final byte[] RESOURCE_POLICY = encode(END + "cross-origin-resource-policy: same-origin");
 
     /** A second since the epoch and its date header. */
     private static final class Moment {
@@ -100,7 +103,7 @@ final class HttpResponses {
             out.writeBytes(CONTENT_LENGTH)
                     .writeBytes(encode(Integer.toString(answer.body().length())));
         }
-        out.writeBytes(date());
+        out.writeBytes(date()).writeBytes(RESOURCE_POLICY);
         if (answer.contentType().equals(ApiResponse.BINARY)) {
             out.writeBytes(BINARY_TYPE);
         } else if (!answer.contentType().isEmpty()) {

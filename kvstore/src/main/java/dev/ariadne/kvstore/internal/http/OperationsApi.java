@@ -39,6 +39,11 @@ final class OperationsApi {
         return path.equals(HEALTH) || path.equals(READY) || path.equals(METRICS);
     }
 
+    /** Returns whether a request only queries the node's health or readiness, which any client may do. */
+    static boolean isProbe(String method, String path) {
+        return (method.equals("GET") || method.equals("HEAD")) && (path.equals(HEALTH) || path.equals(READY));
+    }
+
     CompletableFuture<ApiResponse> answer(String method, String path) {
         if (!method.equals("GET")) {
             String reserved =

@@ -38,6 +38,7 @@ final class RequestReader {
     /**
      * A completely received request.
      *
+     * @param hidesReason whether the request is a probe for a host name that may belong to a web page
      * @param takesChunks whether the client supports chunked responses. If not, its connection is not kept alive.
      */
     record Request(
@@ -47,10 +48,12 @@ final class RequestReader {
             RpcOptions options,
             Bytes body,
             AccessLevel right,
+            boolean hidesReason,
             boolean keepAlive,
             boolean takesChunks) {
         Request withoutBody() {
-            return new Request(method, target, conditions, options, Bytes.EMPTY, right, keepAlive, takesChunks);
+            return new Request(
+                    method, target, conditions, options, Bytes.EMPTY, right, hidesReason, keepAlive, takesChunks);
         }
     }
 
@@ -89,6 +92,8 @@ final class RequestReader {
 
     /** The access level of the client that sent {@link #head}. */
     private AccessLevel right = AccessLevel.NOTHING;
+
+    private boolean hidesReason;
 
     /** The received part of the current body. It is replaced afterwards, so that an idle connection has no buffer. */
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
@@ -207,22 +212,33 @@ final class RequestReader {
         String authorization = begun.headers().get(HttpHeaderNames.AUTHORIZATION);
         right = access.right(authorization, names());
         ApiResponse denial = access.objection(begun.method().name(), target, authorization, right);
-        return denial == null ? objectionToBrowser(begun.headers(), authorization) : denial;
+        return denial == null ? objectionToBrowser(begun, authorization) : denial;
     }
 
     /** A web page does not know a token, so a client with a token may use any host name, such as that of a proxy. */
-    private @Nullable ApiResponse objectionToBrowser(HttpHeaders headers, @Nullable String authorization) {
+    private @Nullable ApiResponse objectionToBrowser(HttpRequest begun, @Nullable String authorization) {
+        HttpHeaders headers = begun.headers();
         String host = headers.get(HttpHeaderNames.HOST);
+        hidesReason = false;
         if (host != null && !host.equals(acceptedHost) && !access.hasValidToken(authorization)) {
             ApiResponse objection = browsers.objectionToHost(host);
-            if (objection != null) {
+            if (objection == null) {
+                acceptedHost = host;
+            } else if (OperationsApi.isProbe(begun.method().name(), path())) {
+                hidesReason = true;
+            } else {
                 return objection;
             }
-            acceptedHost = host;
         }
-        return headers.contains(HttpHeaderNames.ORIGIN)
-                ? BrowserGuard.objectionToOrigins(headers.getAll(HttpHeaderNames.ORIGIN), host, tls != null)
-                : null;
+        // A page learns nothing from a frame with the metrics, so an operator may open them in any browser.
+        ApiResponse unknown = BrowserGuard.objectionToUnknownSite(headers, tls != null);
+        return unknown == null || OperationsApi.has(path()) || access.hasValidToken(authorization)
+                ? BrowserGuard.objectionToSite(headers, tls != null)
+                : unknown;
+    }
+
+    private String path() {
+        return target.indexOf('?') < 0 ? target : target.substring(0, target.indexOf('?'));
     }
 
     /**
@@ -303,6 +319,7 @@ final class RequestReader {
                         options,
                         Bytes.wrap(whole),
                         right,
+                        hidesReason,
                         keepAlive,
                         !isOld(begun)),
                 null);

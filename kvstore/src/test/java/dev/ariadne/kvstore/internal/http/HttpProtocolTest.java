@@ -214,6 +214,86 @@ class HttpProtocolTest implements EmptyBackend {
                 .contains("blue" + MET + status);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "GET, /a",
+        "HEAD, /v1/kv/a",
+        "PUT, /a",
+        "DELETE, /4",
+        "GET, /v1/snapshot",
+        "GET, /metrics",
+        "GET, /ready"
+    })
+    void request_from_another_site_is_rejected_without_an_origin(String method, String path) {
+        for (String site : List.of("cross-site", "same-site", "a-future-value")) {
+            assertThat(say(method + " " + path + " HTTP/1.1\r\nHost: a\r\nSec-Fetch-Site: " + site + "\r\n\r\n"))
+                    .startsWith(MET + "403 ");
+        }
+        assertThat(asked).isNull();
+    }
+
+    /** A browser omits Sec-Fetch-Site for this address, because it does not recognize the address as loopback. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /a       | Referer: http://page.example/                     | 403
+            /a       | Referer: http://[::ffff:7f00:1]:9121.example/     | 403
+            /a       | Authorization: Bearer guess                       | 403
+            /a       | Accept: */*                                       | 403
+            /a       | Referer: http://[::ffff:7f00:1]:9121/dashboard    | 200
+            /a       | Origin: http://[::ffff:7f00:1]:9121               | 200
+            /a       | Sec-Fetch-Site: none                              | 200
+            /a       | Sec-Fetch-Site: same-origin                       | 200
+            /health  | Accept: */*                                       | 503
+            """)
+    void browser_must_show_that_no_other_site_has_caused_its_request(String path, String header, int status) {
+        String browser = "User-Agent: Mozilla/5.0 (X11; Linux x86_64) Chrome/140.0\r\nAccept-Language: en\r\n";
+        assertThat(say("GET " + path + " HTTP/1.1\r\nHost: [::ffff:7f00:1]:9121\r\n" + browser + header + "\r\n\r\n"))
+                .startsWith(MET + status + " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "User-Agent: Mozilla/5.0 (Windows NT 10.0) PowerShell/7.4",
+                "User-Agent: Mozilla/5.0\r\nAccept-Language: en-US,*",
+                "User-Agent: node\r\nAccept-Language: *\r\nSec-Fetch-Mode: cors",
+                "User-Agent: Go-http-client/1.1\r\nReferer: http://balancer.example/a"
+            })
+    void client_with_some_headers_of_a_browser_is_accepted(String headers) {
+        assertThat(say("GET /a HTTP/1.1\r\nHost: a\r\n" + headers + "\r\n\r\n")).startsWith(MET + "200 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            GET /a           | Accept: */*                | 200
+            HEAD /a          | Accept: */*                | 200
+            PUT /a           | Accept: */*                | 204
+            GET /v1/snapshot | Accept: */*                | 200
+            GET /a           | If-None-Match: "7"         | 304
+            GET /v1/nothing  | Accept: */*                | 404
+            GET /a           | Sec-Fetch-Site: cross-site | 403
+            GET /a b         | Accept: */*                | 400
+            """)
+    void every_response_forbids_its_use_by_another_site(String line, String header, int status) {
+        assertThat(say(line + " HTTP/1.1\r\nHost: a\r\n" + header + "\r\n\r\n"))
+                .startsWith(MET + status + " ")
+                .containsOnlyOnce("\r\ncross-origin-resource-policy: same-origin\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/health", "/ready", "/ready?probe=1"})
+    void probe_for_another_host_name_reveals_only_its_status(String path) {
+        String request = "GET %s HTTP/1.1\r\nHost: %s\r\n\r\n";
+        String foreign = request.formatted(path, "store.example");
+        assertThat(say(foreign)).startsWith(MET + "503 ").doesNotContain("not responding");
+        assertThat(say(foreign + request.formatted(path, "localhost"))).containsOnlyOnce("not responding");
+        for (String other : List.of("/a", "/metrics", "/v1/status", "/ready/a", "/ready/../a")) {
+            assertThat(say(foreign + request.formatted(other, "store.example"))).contains(MET + "403 ");
+        }
+        assertThat(say(foreign.replace("GET", "PUT"))).startsWith(MET + "403 ");
+        assertThat(asked).isNull();
+    }
+
     @Test
     void only_a_valid_token_permits_another_host_name(@TempDir Path directory) throws IOException {
         Tokens administrators = Tokens.read(Files.writeString(directory.resolve("tokens"), "0123456789abcdef"));
