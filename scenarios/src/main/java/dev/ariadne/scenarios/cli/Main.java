@@ -152,7 +152,7 @@ public class Main extends BaseCommand implements Runnable {
 
     private static int runCommand(ParseResult parsed) {
         try {
-            return new CommandLine.RunLast().execute(parsed);
+            return CommandLines.execute(parsed);
         } catch (RuntimeException | LinkageError e) {
             UnsupportedPlatformException.throwIfCauseOf(e);
             if (e.getCause() instanceof BadSettingException bad) {

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.CommandLines;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.live.Torture;
@@ -57,6 +59,7 @@ final class TortureCommand extends BaseCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "New or empty directory for the history and the fault plan. After a failure, the nodes' files"
                     + " are also kept there. Default: torture-SEED.")
+    @FileUse(Role.WRITES_FOLDER)
     private @Nullable Path out;
 
     @Option(

@@ -3,6 +3,8 @@ package dev.ariadne.scenarios.cli;
 import com.google.common.io.Resources;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.CommandLines;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.sim.agent.install.AgentMain;
 import java.io.BufferedReader;
@@ -50,6 +52,7 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Directory into which the project template is copied. If it already holds a copy, that copy"
                     + " is reused (default: ${DEFAULT-VALUE}).")
+    @FileUse(Role.WRITES_FOLDER)
     private Path directory = DEFAULT_DIRECTORY;
 
     @Option(

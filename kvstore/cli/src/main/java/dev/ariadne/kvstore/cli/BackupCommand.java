@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.host.Access;
 import dev.ariadne.kvstore.host.BackupCall;
 import dev.ariadne.kvstore.host.BackupFile;
@@ -7,6 +8,7 @@ import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -27,11 +29,12 @@ import picocli.CommandLine.Parameters;
             ""
         },
         footer = {"", "Exit codes: 0 written and verified, 1 the backup failed, 2 usage error."})
-public class BackupCommand extends BaseCommand implements Callable<Integer> {
+public class BackupCommand extends BaseCommand implements Callable<Integer>, FileArgument.Implied {
     private static final String HTTPS = "https://";
 
     @Parameters(paramLabel = "FILE", description = "Backup file to create. It must not exist.")
     @SuppressWarnings("NullAway.Init") // set by picocli
+    @FileUse(Role.WRITES_FILE)
     private Path file;
 
     @Option(
@@ -42,10 +45,17 @@ public class BackupCommand extends BaseCommand implements Callable<Integer> {
     private String from;
 
     @Option(names = "--ca", description = "CA certificate (PEM) that signs the nodes' certificates. Enables HTTPS.")
+    @FileUse(Role.READS)
     private @Nullable Path authority;
 
     @Option(names = "--token-file", description = "File whose first line is an administrator's token.")
+    @FileUse(Role.READS)
     private @Nullable Path tokens;
+
+    @Override
+    public List<FileArgument> impliedFiles() {
+        return List.of(FileArgument.of("the temporary file", Path.of(file + ".tmp"), Role.WRITES_FILE));
+    }
 
     @Override
     public Integer call() {

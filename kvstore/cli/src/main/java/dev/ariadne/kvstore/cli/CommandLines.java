@@ -28,9 +28,26 @@ public final class CommandLines {
     /** Makes a parser and its subcommands report each usage or file error in one line, with exit code 2. */
     public static CommandLine configure(CommandLine parser) {
         return parser.setUsageHelpWidth(110)
+                .setExecutionStrategy(CommandLines::execute)
                 .setExecutionExceptionHandler(CommandLines::reportFailure)
                 .setParameterExceptionHandler(CommandLines::reportInvalidArguments)
                 .setCaseInsensitiveEnumValuesAllowed(true);
+    }
+
+    /** Runs the requested command, unless {@link FileCheck} rejects its files. */
+    public static int execute(ParseResult parsed) {
+        Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+        if (helpExitCode != null) {
+            return helpExitCode;
+        }
+        for (CommandLine command : parsed.asCommandLineList()) {
+            try {
+                FileCheck.apply(command.getCommandSpec());
+            } catch (UsageException e) {
+                return report(command, String.valueOf(e.getMessage()));
+            }
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     /** Runs a command, and ends the JVM with the command's exit code. */

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.host.HeapBudget;
 import dev.ariadne.kvstore.host.KvNode;
 import dev.ariadne.kvstore.host.KvNodeConfig;
@@ -88,6 +89,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     private @Nullable String listen;
 
     @Option(names = "--data", description = "Data directory. Default: ariadne-ID in the working directory.")
+    @FileUse(Role.MAINTAINS)
     private @Nullable Path data;
 
     @Option(
@@ -164,6 +166,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
             names = "--config",
             description = "Configuration file with one 'name = value' per line. Each name is the name of an option of"
                     + " this command. Default: the file that ARIADNE_CONFIG names.")
+    @FileUse(Role.READS)
     private @Nullable Path configFile;
 
     @Option(names = "--print-config", description = "Print the settings, without computed defaults, and exit.")
@@ -182,6 +185,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     private boolean stopAtEof;
 
     @Option(names = "--clock", hidden = true, description = "Control file that makes this node's clock drift or skip.")
+    @FileUse(Role.READS)
     private @Nullable Path clock;
 
     private final Map<String, String> environment;
@@ -209,6 +213,9 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
         try {
             Settings settings = new Settings(() -> new NodeCommand(Map.of()), environment);
             settings.apply(spec, configFile, this::warn);
+            if (settings.file(configFile) != null) {
+                FileCheck.apply(spec); // The settings can name further files.
+            }
             if (join == null) {
                 // A service runs from a file. If its directory has moved, it must not serve an empty store.
                 join = settings.file(configFile) != null;

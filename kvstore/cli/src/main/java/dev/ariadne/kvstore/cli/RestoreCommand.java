@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.host.Backup;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.storage.FileErrors;
@@ -30,11 +31,12 @@ import picocli.CommandLine.Parameters;
             ""
         },
         footer = {"", "Exit codes: 0 restored, 1 corrupt backup or unusable directory, 2 usage error."})
-public class RestoreCommand extends BaseCommand implements Callable<Integer> {
+public class RestoreCommand extends BaseCommand implements Callable<Integer>, FileArgument.Implied {
     @Parameters(
             paramLabel = "FILE",
             description = "Backup file, or the data directory of a stopped node. It is not modified.")
     @SuppressWarnings("NullAway.Init") // set by picocli
+    @FileUse(Role.READS)
     private Path file;
 
     @Option(
@@ -54,6 +56,7 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             description = "Data directory to create. It must be empty or missing. Default: ariadne-ID.")
+    @FileUse(Role.MAINTAINS)
     private @Nullable Path data;
 
     @Option(
@@ -80,6 +83,11 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
     private @Nullable Integer sessions;
 
     @Override
+    public List<FileArgument> impliedFiles() {
+        return data == null ? List.of(FileArgument.of("--data", directory(), Role.MAINTAINS)) : List.of();
+    }
+
+    @Override
     public Integer call() {
         List<Address> addresses;
         try {
@@ -99,7 +107,7 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
         if (data == null) {
             warnOfIgnoredDirectory();
         }
-        Path directory = data == null ? Path.of("ariadne-" + id) : data;
+        Path directory = directory();
         try {
             Backup backup = read();
             long revision = backup.restore(id, addresses, name, after, directory);
@@ -117,6 +125,10 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
         } catch (IOException e) {
             return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         }
+    }
+
+    private Path directory() {
+        return data == null ? Path.of("ariadne-" + id) : data;
     }
 
     private Backup read() throws IOException {

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.host.BackupFile;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
@@ -25,7 +26,7 @@ public class SnapshotCommand extends BaseCommand implements Runnable {
     }
 
     @Command(name = "dump", description = "Verifies a snapshot or backup file, and prints its keys and sessions.")
-    int dump(@Parameters(paramLabel = "FILE", description = "The snapshot or backup.") Path file) {
+    int dump(@FileUse(Role.READS) @Parameters(paramLabel = "FILE", description = "The snapshot or backup.") Path file) {
         try {
             print(BackupFile.verify(file));
             return CommandLine.ExitCode.OK;

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.command.Command.InSession;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.raft.codec.CodecException;
@@ -36,7 +37,9 @@ public class WalCommand extends BaseCommand implements Runnable {
     }
 
     @Command(name = "dump", description = "Prints every frame of the log: file, offset, hard state and entries.")
-    int dump(@Parameters(paramLabel = "DIR", description = "Data directory of the node.") Path directory) {
+    int dump(
+            @FileUse(Role.READS) @Parameters(paramLabel = "DIR", description = "Data directory of the node.")
+                    Path directory) {
         PrintWriter out = out();
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
             LogFrames.walk(disk, found -> print(out, found));
@@ -53,7 +56,9 @@ public class WalCommand extends BaseCommand implements Runnable {
             name = "verify",
             description = "Reads the log and snapshots in the same way as a node at startup, and reports the first"
                     + " corruption.")
-    int verify(@Parameters(paramLabel = "DIR", description = "Data directory of the node.") Path directory) {
+    int verify(
+            @FileUse(Role.READS) @Parameters(paramLabel = "DIR", description = "Data directory of the node.")
+                    Path directory) {
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
             Image image = Recovered.inspect(disk);
             int snapshots = 0;

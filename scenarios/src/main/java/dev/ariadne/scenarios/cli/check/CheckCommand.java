@@ -28,6 +28,8 @@ import dev.ariadne.checker.search.Verdict;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.report.TransactionReport;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
@@ -120,6 +122,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
     }
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The history files. Use - for standard input.")
+    @FileUse(Role.READS)
     private List<String> files = new ArrayList<>();
 
     @Option(
@@ -200,15 +203,18 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
     private boolean noCertificate;
 
     @Option(names = "--html", paramLabel = "OUT", description = "Write an HTML report.")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path html;
 
     @Option(
             names = "--svg",
             paramLabel = "OUT",
             description = "Write an SVG chart of the operations that together violate the model.")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path svg;
 
     @Option(names = "--json", paramLabel = "OUT", description = "Write the verdict and its explanation as JSON.")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path json;
 
     @Override
@@ -355,7 +361,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         try {
             Files.writeString(out, content.get());
         } catch (IOException e) {
-            throw new UsageException(out + ": cannot be written");
+            throw new UsageException(out + ": cannot be written: " + FileErrors.reason(e));
         }
     }
 

@@ -6,6 +6,8 @@ import dev.ariadne.checker.history.JsonLinesWriter;
 import dev.ariadne.checker.history.PorcupineWriter;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
@@ -39,6 +41,7 @@ public final class ConvertCommand extends BaseCommand implements Callable<Intege
     }
 
     @Parameters(paramLabel = "FILE", description = "The history file. Use - for standard input.")
+    @FileUse(Role.READS)
     private String file = "";
 
     @Option(

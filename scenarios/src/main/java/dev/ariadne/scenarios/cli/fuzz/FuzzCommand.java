@@ -1,6 +1,9 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileArgument;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
@@ -13,6 +16,7 @@ import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.engine.batch.BatchResults;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.SeedBatch;
+import dev.ariadne.sim.engine.finding.AcceptedFile;
 import dev.ariadne.sim.engine.finding.Finding;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Options;
@@ -57,7 +61,7 @@ import picocli.CommandLine.Option;
             ""
         })
 @SuppressWarnings("UnusedVariable") // the engine reads most flags through Options
-public final class FuzzCommand extends BaseCommand implements Callable<Integer> {
+public final class FuzzCommand extends BaseCommand implements Callable<Integer>, FileArgument.Implied {
     private static final int SHOWN_OF_A_KIND = 3;
     private static final int TEXT_SHOWN = 240;
 
@@ -111,12 +115,14 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             names = "--results",
             paramLabel = "DIR",
             description = "Write the result of this shard to DIR, where it can be read by 'merge'.")
+    @FileUse(Role.WRITES_FOLDER)
     private @Nullable Path results;
 
     @Option(
             names = "--hashes",
             paramLabel = "FILE",
             description = "Write a line 'SEED HASH' for each run to this file, in seed order.")
+    @FileUse(Role.WRITES_FILE_AND_FOLDER)
     private @Nullable Path hashes;
 
     @Option(
@@ -158,6 +164,11 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             paramLabel = "RUNS",
             description = "Find out when each explained failure became inevitable, as 'replay' does.")
     private @Nullable Integer inevitableRuns;
+
+    @Override
+    public List<FileArgument> impliedFiles() {
+        return List.of(FileArgument.of("the accepted findings in", Path.of(AcceptedFile.NAME), Role.READS));
+    }
 
     @Override
     public Integer call() {

@@ -2,6 +2,8 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import com.google.common.io.MoreFiles;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
@@ -37,6 +39,7 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
     private static final int INCOMPLETE = 3;
 
     @Parameters(arity = "1..*", paramLabel = "PATH", description = "Result files, or directories that contain them.")
+    @FileUse(Role.READS)
     private List<Path> paths = List.of();
 
     @Option(

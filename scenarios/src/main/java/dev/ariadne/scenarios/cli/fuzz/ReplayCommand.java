@@ -1,6 +1,8 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
@@ -72,6 +74,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
     private @Nullable Long seed;
 
     @Option(names = "--plan", paramLabel = "FILE", description = "Run the plan in this file instead of a seed.")
+    @FileUse(Role.READS)
     private @Nullable Path plan;
 
     @Option(
@@ -107,21 +110,25 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             names = "--save-plan",
             paramLabel = "FILE",
             description = "Write the plan to this file. You can edit it and run it with --plan.")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path savePlan;
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Write the full trace to this file.")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path trace;
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
             description = "Write the clients' history to this file, in the format that 'check' reads.")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path history;
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
             description = "Render the run as a self-contained HTML page in this file.")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path html;
 
     @Option(
@@ -136,6 +143,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             paramLabel = "PLAN",
             description = "With --html: also show a second run for comparison. PLAN is a plan file, or another seed for"
                     + " the same scenario.")
+    @FileUse(Role.READS)
     private @Nullable String beside;
 
     @Option(

@@ -44,6 +44,8 @@ class CheckReportTest extends CheckFixture {
         Path absent = directory.resolve("absent").resolve("page.html");
         assertThat(check(READ_OF_ONE, "--model register --initial 0 --html %s", absent))
                 .isEqualTo(2);
-        assertThat(err.toString().lines()).containsExactly(absent + ": cannot be written");
+        assertThat(err.toString().lines())
+                .containsExactly("ariadne: --html " + absent + " cannot be written, because the folder "
+                        + absent.getParent() + " is missing; create it first");
     }
 }

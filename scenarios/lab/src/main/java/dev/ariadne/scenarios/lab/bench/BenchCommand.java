@@ -2,6 +2,9 @@ package dev.ariadne.scenarios.lab.bench;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileArgument;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.bench.SimBench.Measured;
 import dev.ariadne.scenarios.lab.bench.SimBench.Size;
@@ -49,7 +52,7 @@ import picocli.CommandLine.Parameters;
                     + " 2 usage error.",
             ""
         })
-public final class BenchCommand extends BaseCommand implements Callable<Integer> {
+public final class BenchCommand extends BaseCommand implements Callable<Integer>, FileArgument.Implied {
     enum What {
         sim,
         machines,
@@ -110,6 +113,7 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
             paramLabel = "FILE",
             description = "Compare the results of the sim and machines benchmarks with the baseline in this file. If"
                     + " the file does not exist, write the results to it.")
+    @FileUse(Role.READS)
     private @Nullable Path against;
 
     @Option(
@@ -117,10 +121,18 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
             paramLabel = "DIR",
             defaultValue = "${sys:checker.histories}",
             description = "For checker: directory with recorded histories and their expected.tsv.")
+    @FileUse(Role.READS)
     private @Nullable Path histories;
 
     private final Figures figures = new Figures();
     private boolean violated;
+
+    @Override
+    public List<FileArgument> impliedFiles() {
+        return against == null || Files.exists(against)
+                ? List.of()
+                : List.of(FileArgument.of("--against", against, Role.WRITES_FILE));
+    }
 
     @Override
     public Integer call() throws IOException {

@@ -3,6 +3,8 @@ package dev.ariadne.scenarios.lab.bench;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import java.io.IOException;
@@ -49,6 +51,7 @@ final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description =
                     "Also measure this store and etcd through their Java clients. DIR contains the jars of" + " jetcd.")
+    @FileUse(Role.READS)
     private @Nullable Path jetcd;
 
     @Option(
@@ -56,6 +59,7 @@ final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description =
                     "Also measure the store of another checkout, in which ./ariadne has run, and print the ratios.")
+    @FileUse(Role.READS)
     private @Nullable Path beside;
 
     @Option(names = "--puts", paramLabel = "N", description = "Run the soak test with N puts.")
@@ -78,6 +82,7 @@ final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "DIR",
             description = "Parent directory for the nodes' temporary data. Default: the system's temporary directory.")
+    @FileUse(Role.READS) // The command writes only into a new folder with a random name.
     private @Nullable Path data;
 
     @Override

@@ -1,6 +1,8 @@
 package dev.ariadne.scenarios.lab.campaign;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
@@ -74,6 +76,7 @@ public final class CampaignCommand extends BaseCommand implements Callable<Integ
             paramLabel = "DIR",
             defaultValue = "scenarios/target/campaign",
             description = "Directory for the results of finished batches (default: ${DEFAULT-VALUE}).")
+    @FileUse(Role.WRITES_FOLDER)
     private Path results = Path.of("scenarios", "target", "campaign");
 
     @Option(

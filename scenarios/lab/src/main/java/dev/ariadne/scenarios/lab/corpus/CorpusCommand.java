@@ -1,12 +1,13 @@
 package dev.ariadne.scenarios.lab.corpus;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.corpus.FeatureTable.Kind;
 import dev.ariadne.scenarios.run.SeedCorpus;
 import dev.ariadne.sim.engine.run.ProgressLine;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
             names = "--out",
             paramLabel = "FILE",
             description = "File to write (default: scenarios/src/test/resources/corpus.tsv).")
+    @FileUse(Role.WRITES_FILE)
     private @Nullable Path out;
 
     @Option(
@@ -85,10 +87,6 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
         Arguments.require(budget > 0, "--budget must be at least 1, not " + budget);
         Arguments.require(jobs > 0, "--jobs must be at least 1, not " + jobs);
         Path file = out == null ? SeedCorpus.fileOfCheckout() : out;
-        Path folder = file.toAbsolutePath().getParent();
-        Arguments.require(
-                folder != null && Files.isDirectory(folder) && !Files.isDirectory(file),
-                "--out must name a file in an existing folder, not " + file);
         Survey survey = new Survey(pool, pool == Pool.EVENTS ? budget : machineBudget, jobs);
         ProgressLine progress = new ProgressLine(count, err());
         List<String> failures = new ArrayList<>();

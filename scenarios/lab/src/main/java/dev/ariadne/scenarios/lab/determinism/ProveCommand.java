@@ -1,6 +1,8 @@
 package dev.ariadne.scenarios.lab.determinism;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
@@ -53,6 +55,7 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
             names = "--jvm",
             paramLabel = "HOME",
             description = "Also run the seeds on the JDK in this directory, and compare the trace hashes.")
+    @FileUse(Role.READS)
     private @Nullable Path jvm;
 
     @Override

@@ -2,6 +2,8 @@ package dev.ariadne.scenarios.lab.planted;
 
 import com.google.common.base.Joiner;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
@@ -73,6 +75,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
             names = "--results",
             paramLabel = "DIR",
             description = "Directory for the results (default: scenarios/target/bugs-results).")
+    @FileUse(Role.WRITES_FOLDER)
     private @Nullable Path results;
 
     @Option(names = "--markdown", description = "Only print the saved results of this commit, as Markdown.")

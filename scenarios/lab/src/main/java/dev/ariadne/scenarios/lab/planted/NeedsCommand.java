@@ -1,6 +1,8 @@
 package dev.ariadne.scenarios.lab.planted;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.run.Run;
@@ -28,6 +30,7 @@ public final class NeedsCommand extends BaseCommand implements Callable<Integer>
     static final String ANSWER = "fails: ";
 
     @Parameters(description = "The plan.")
+    @FileUse(Role.READS)
     private Path file = Path.of("");
 
     @Override
