@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
 import dev.ariadne.sim.engine.finding.AcceptedFile;
+import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.engine.settings.ReplayLine;
 import dev.ariadne.sim.harness.Sim;
@@ -91,6 +92,21 @@ class RegressionPlanTest {
     void restore() {
         System.setOut(console);
         System.clearProperty(BUG);
+    }
+
+    @Test
+    void replay_does_not_overwrite_an_edited_plan() throws IOException {
+        String edited = "ariadne-plan 1\n# my note\nscenario sim\nseed 1\n" + KILL + "end\n";
+        Path folder = new OutputFolder("RegressionPlanTest$Samples.pays").folder();
+        Path plan = Files.writeString(Files.createDirectories(folder).resolve("1.plan"), edited);
+        Path own = folder.resolve("1-replayed.plan");
+
+        for (String[] options : new String[][] {{"plan=" + plan}, {"seed=1", "beside=" + plan}}) {
+            Files.deleteIfExists(own);
+            resultOfWrittenPlan(options);
+            assertThat(plan).hasContent(edited);
+            assertThat(own).content().contains("seed 1");
+        }
     }
 
     private static String currentVersion() throws IOException {

@@ -139,9 +139,10 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
                 .collect(Collectors.joining());
         OutputFolder folder = new OutputFolder(
                 JupiterIds.className(node.getUniqueId(), type()) + "." + method().getName() + invocations);
-        return folder.inPackage(
-                type().getPackageName(),
-                options().get(SimOption.TOP).map(Path::of).orElse(folder.base()));
+        return folder.withInputsOf(options())
+                .inPackage(
+                        type().getPackageName(),
+                        options().get(SimOption.TOP).map(Path::of).orElse(folder.base()));
     }
 
     /** Returns the error for a mistake in the test's declaration. */

@@ -101,9 +101,10 @@ final class PropertySearch {
                 runs,
                 Budget.USUAL,
                 options.hang(HANG),
-                folder.inPackage(
-                        type.getPackageName(),
-                        options.get(SimOption.TOP).map(Path::of).orElse(folder.base())),
+                folder.withInputsOf(options)
+                        .inPackage(
+                                type.getPackageName(),
+                                options.get(SimOption.TOP).map(Path::of).orElse(folder.base())),
                 AnnotatedTest.withSchedule(ReplayLine.ofTest(type, method.getName()), options));
         results = new TestResults(runner, Acceptance.ofSearch(runner, options), "seed");
     }

@@ -44,7 +44,10 @@ public final class Batches {
     /** @param words the scenario's name, followed by its own options */
     public Runner runner(PlanSource scenario, List<String> words) {
         OutputFolder folder = new OutputFolder(
-                words.get(0), failures().resolve(words.get(0)), Path.of("").toAbsolutePath());
+                        words.get(0),
+                        failures().resolve(words.get(0)),
+                        Path.of("").toAbsolutePath())
+                .withInputsOf(options());
         return new ScenarioRunner(scenario, words, folder, command.commandLine().getErr(), Options.UNLIMITED);
     }
 

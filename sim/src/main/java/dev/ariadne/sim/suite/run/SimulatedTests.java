@@ -107,7 +107,7 @@ public final class SimulatedTests implements SeededTest {
         this.target = target;
         this.settings = settings;
         SelectedTest named = target == null ? setup.tests.get(0) : target;
-        OutputFolder folder = new OutputFolder(named.name());
+        OutputFolder folder = new OutputFolder(named.name()).withInputsOf(settings.options);
         runner = new SeedRunner(this, UNLIMITED, settings.hang, folder, replayLineOf(named)).withoutProgress();
     }
 

@@ -228,7 +228,7 @@ public final class TestParts {
         Sim sim = ended.sim();
         List<TimedFault> missed = plan == null ? List.of() : SavedPlans.missedLines(plan, sim);
         if (plan != null && !missed.isEmpty()) {
-            // The replay has saved its own plan, which lacks the missed lines and may have replaced the given file.
+            // The replay has saved its own plan, which lacks the missed lines.
             folder.write(stem + ".plan", PlanText.write(plan));
             throw new SimFailure(describeMissed(missed, traced, file.orElse(folder.pathOf(stem + ".plan"))), null);
         }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.engine.run;
 
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.BuildTool;
+import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.option.SimOption;
@@ -23,15 +24,17 @@ import java.util.stream.Stream;
  * @param test {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized; or a scenario's name
  * @param base the folder in which the user started the command, to which reported paths are relative
  * @param scope separates the test from the project's other tests with its name, or is empty
+ * @param inputs the plans that the user has named. The folder never overwrites them, and writes {@code 17-replayed.plan} in place of such a
+ *     {@code 17.plan}.
  */
-public record OutputFolder(String test, Path folder, Path base, String scope) {
+public record OutputFolder(String test, Path folder, Path base, String scope, List<Path> inputs) {
     public OutputFolder {
         Secrets.keepReadable(test);
         Secrets.keepReadable(folder.toString());
     }
 
     public OutputFolder(String test, Path folder, Path base) {
-        this(test, folder, base, "");
+        this(test, folder, base, "", List.of());
     }
 
     /** Creates the folder of a test under {@code target/sim}. It holds the files of the last batch and of all replays since then. */
@@ -45,7 +48,12 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
     }
 
     OutputFolder movedTo(Path other) {
-        return new OutputFolder(test, other.toAbsolutePath().normalize(), base, scope);
+        return new OutputFolder(test, other.toAbsolutePath().normalize(), base, scope, inputs);
+    }
+
+    /** Returns this folder for runs with the given options, whose plans it must not overwrite. */
+    public OutputFolder withInputsOf(Options options) {
+        return new OutputFolder(test, folder, base, scope, options.planFiles());
     }
 
     /**
@@ -59,7 +67,7 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
         Path root = top.toAbsolutePath().normalize();
         String path = BuildTool.withSlashes(
                 Objects.equals(root.getRoot(), module.getRoot()) ? root.relativize(module) : module);
-        return new OutputFolder(test, folder, base, path.isEmpty() ? name : path + ":" + name);
+        return new OutputFolder(test, folder, base, path.isEmpty() ? name : path + ":" + name, inputs);
     }
 
     /** Deletes the files of earlier runs. */
@@ -91,7 +99,32 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
 
     /** Writes a file without its {@link Secrets}. A plan must stay intact, and the creator of HTML or JSON masks each text before it escapes that text. */
     public void write(String name, String text) {
-        write(folder.resolve(name), name.matches(".*\\.(plan|html|json)") ? text : Secrets.mask(text));
+        String free = nameBesideInputs(name);
+        try {
+            if (!free.equals(name) && Files.readString(folder.resolve(name)).equals(text)) {
+                Files.deleteIfExists(
+                        folder.resolve(free)); // Otherwise pathOf would name the plan of an earlier replay.
+                return;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        write(folder.resolve(free), name.matches(".*\\.(plan|html|json)") ? text : Secrets.mask(text));
+    }
+
+    /** Returns the given name, or a similar one if that file is an input. */
+    private String nameBesideInputs(String name) {
+        return name.endsWith(".plan") && inputs.stream().anyMatch(input -> isSameFile(input, folder.resolve(name)))
+                ? nameBesideInputs(name.replaceFirst("\\.plan$", "-replayed.plan"))
+                : name;
+    }
+
+    private static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.exists(one) && Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     /** Writes a file that a run has created. Its format is unknown, so a page or JSON can already have escaped its secrets. */
@@ -129,7 +162,7 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.startsWith(prefix) && name.endsWith(suffix))
                     .sorted()
-                    .map(this::pathOf)
+                    .map(this::literalPathOf)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -138,6 +171,11 @@ public record OutputFolder(String test, Path folder, Path base, String scope) {
 
     /** Returns the path of a file, or of a pattern, for a report. It has forward slashes on every system, which Windows also accepts. */
     public String pathOf(String name) {
+        String free = nameBesideInputs(name);
+        return literalPathOf(!free.equals(name) && Files.exists(folder.resolve(free)) ? free : name);
+    }
+
+    private String literalPathOf(String name) {
         String path = BuildTool.withSlashes(folder.startsWith(base) ? base.relativize(folder) : folder);
         return path.isEmpty() ? name : path + "/" + name;
     }

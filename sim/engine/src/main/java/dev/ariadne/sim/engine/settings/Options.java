@@ -113,6 +113,14 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
         return isCommandLine ? Path.of(path) : BuildTool.top().resolve(path);
     }
 
+    /** Returns the plan files that the options name. They need not exist. */
+    public List<Path> planFiles() {
+        return Stream.of(SimOption.PLAN, SimOption.VERIFY, SimOption.BESIDE)
+                .flatMap(option -> get(option).stream())
+                .map(this::resolve)
+                .toList();
+    }
+
     /** Reads the plan file that an option names. */
     public Plan plan(SimOption option, String file) {
         Path path = resolve(file);
