@@ -63,7 +63,8 @@ class CounterTest {
         sim.cluster("n", 1, CounterServer.class, CounterTest::arguments).readyOnPort(8000);
         sim.awaitReady();
         String response = sim.call(() -> {
-            try (Socket socket = new Socket("n1", 8000)) {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress("n1", 8000));
                 socket.getOutputStream().write("POST / HTTP/1.0\r\nOrigin: null\r\n\r\n".getBytes(UTF_8));
                 return new String(socket.getInputStream().readAllBytes(), UTF_8);
             }

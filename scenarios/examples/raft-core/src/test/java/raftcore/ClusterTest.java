@@ -77,7 +77,8 @@ class ClusterTest {
         sim.awaitReady();
         for (String header : List.of("Origin: null", "Sec-Fetch-Site: cross-site", "Accept-Language: en")) {
             String response = sim.call(() -> {
-                try (Socket socket = new Socket("n1", 8000)) {
+                try (Socket socket = new Socket()) {
+                    socket.connect(new InetSocketAddress("n1", 8000));
                     socket.getOutputStream().write(("GET /a HTTP/1.0\r\n" + header + "\r\n\r\n").getBytes(UTF_8));
                     return new String(socket.getInputStream().readAllBytes(), UTF_8);
                 }
