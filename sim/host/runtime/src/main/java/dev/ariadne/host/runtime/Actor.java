@@ -1,5 +1,6 @@
 package dev.ariadne.host.runtime;
 
+import dev.ariadne.host.ActorBacklog.Results;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -52,21 +53,22 @@ final class Actor<J, R> {
             return;
         }
         List<J> taken = List.copyOf(jobs);
+        Results results = delivery.resultsOf(jobsWeight, taken.size());
         delivery.removeJobs(jobsWeight);
         calls.removeJobs(jobsOfCalls);
         jobs = new ArrayList<>();
         jobsWeight = 0;
         jobsOfCalls = 0;
         threads.work(description, () -> {
-            batch.accept(taken, this::addResult);
+            batch.accept(taken, result -> addResult(results, result));
             toLoop.add(this::startBatch);
         });
     }
 
-    private void addResult(R result) {
+    private void addResult(Results results, R result) {
         if (!threads.loop.inEventLoop()) {
             toLoop.awaitSpace();
         }
-        toLoop.add(() -> onResult.accept(result));
+        toLoop.add(() -> results.handle(() -> onResult.accept(result)));
     }
 }

@@ -67,6 +67,10 @@ final class Delivery {
         return jobs.addJob();
     }
 
+    ActorBacklog.Results resultsOf(long weight, int count) {
+        return jobs.resultsOf(weight, count);
+    }
+
     void removeJobs(long weight) {
         boolean wasFull = jobs.isFull();
         jobs.removeJobs(weight);

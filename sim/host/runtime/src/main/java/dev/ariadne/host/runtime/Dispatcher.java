@@ -22,6 +22,12 @@ final class Dispatcher {
     /** A longer slice saves a poll of the sockets now and then, and delays timers and sent messages under load. */
     static final long SLICE_NANOS = 1_000_000;
 
+    /**
+     * The clock is read at least once for this many items. A slice can overrun by as many slow items if they follow fast ones, and
+     * {@code .ci/measure/message-speed} shows the cost of a lower value.
+     */
+    private static final int GROUP_MAX = 16;
+
     /** A queue of work, such as a connection or the results of an actor. */
     abstract static class Source {
         private final AtomicBoolean isReady = new AtomicBoolean();
@@ -124,14 +130,24 @@ final class Dispatcher {
     private void runSources(long start) {
         for (Source source = ready.poll(); source != null; source = ready.poll()) {
             source.isReady.set(false);
-            boolean hasMore;
-            do {
-                hasMore = !stop.isGiven() && source.runNext();
-                if (clock.getAsLong() - start >= SLICE_NANOS) {
-                    wake(source);
+            runWithinSlice(source, start);
+            if (clock.getAsLong() - start >= SLICE_NANOS) {
+                wake(source);
+                return;
+            }
+        }
+    }
+
+    /** Runs the items of a source in groups, which grow as long as the slice lasts. */
+    private void runWithinSlice(Source source, long start) {
+        int group = 1;
+        do {
+            for (int i = 0; i < group; i++) {
+                if (stop.isGiven() || !source.runNext()) {
                     return;
                 }
-            } while (hasMore);
-        }
+            }
+            group = Math.min(2 * group, GROUP_MAX);
+        } while (clock.getAsLong() - start < SLICE_NANOS);
     }
 }

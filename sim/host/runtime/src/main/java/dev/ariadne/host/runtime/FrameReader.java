@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * reject, postpone or skip a frame before its body occupies any memory.
  */
 final class FrameReader {
-    private ByteBuf input = Unpooled.EMPTY_BUFFER;
+    private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
+
+    /** The unread bytes of the buffer. This view avoids Netty's checks for each access. */
+    private ByteBuffer input = buffer.nioBuffer();
+
     private boolean hasHeader;
     private byte type;
     private int length;
@@ -24,7 +29,7 @@ final class FrameReader {
 
     /** Takes over the buffer. */
     void add(ByteBufAllocator allocator, ByteBuf bytes) {
-        input = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, input, bytes);
+        use(ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, unread(), bytes));
     }
 
     /** Returns whether the header of the current frame has arrived. */
@@ -32,14 +37,14 @@ final class FrameReader {
         if (hasHeader) {
             return true;
         } else if (bytesToSkip > 0) {
-            int skipped = Math.min(bytesToSkip, input.readableBytes());
-            input.skipBytes(skipped);
+            int skipped = Math.min(bytesToSkip, input.remaining());
+            input.position(input.position() + skipped);
             bytesToSkip -= skipped;
         }
-        hasHeader = input.readableBytes() >= Frames.HEADER_BYTES;
+        hasHeader = input.remaining() >= Frames.HEADER_BYTES;
         if (hasHeader) {
-            length = input.readInt() - 1;
-            type = input.readByte();
+            length = input.getInt() - 1;
+            type = input.get();
         } else {
             releaseReadBytes();
         }
@@ -57,14 +62,14 @@ final class FrameReader {
 
     /** Returns whether the rest of the body has arrived. */
     boolean hasBody() {
-        return input.readableBytes() >= length - filledBytes;
+        return input.remaining() >= length - filledBytes;
     }
 
     /** Returns the body and moves to the next frame, or returns null if more bytes are needed. The first call allocates the whole body. */
     byte @Nullable [] readBody() {
         byte[] bytes = body == null ? new byte[length] : body;
-        int count = Math.min(length - filledBytes, input.readableBytes());
-        input.readBytes(bytes, filledBytes, count);
+        int count = Math.min(length - filledBytes, input.remaining());
+        input.get(bytes, filledBytes, count);
         filledBytes += count;
         if (filledBytes < length) {
             body = bytes;
@@ -83,8 +88,8 @@ final class FrameReader {
 
     void close() {
         endFrame();
-        input.release();
-        input = Unpooled.EMPTY_BUFFER;
+        buffer.release();
+        use(Unpooled.EMPTY_BUFFER);
     }
 
     private void endFrame() {
@@ -95,8 +100,17 @@ final class FrameReader {
 
     /** Keeps at most the beginning of a header, so that an idle connection occupies no read buffer. */
     private void releaseReadBytes() {
-        ByteBuf rest = Unpooled.copiedBuffer(input);
-        input.release();
-        input = rest;
+        ByteBuf rest = Unpooled.copiedBuffer(unread());
+        buffer.release();
+        use(rest);
+    }
+
+    private ByteBuf unread() {
+        return buffer.readerIndex(buffer.writerIndex() - input.remaining());
+    }
+
+    private void use(ByteBuf next) {
+        buffer = next;
+        input = next.nioBuffer();
     }
 }

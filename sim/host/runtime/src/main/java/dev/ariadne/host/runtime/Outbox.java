@@ -67,7 +67,7 @@ final class Outbox {
         }
         ByteBuffer old = last.bytes;
         if (old.remaining() < wanted && old.capacity() < CHUNK_BYTES) {
-            int capacity = Math.min(CHUNK_BYTES, Math.max(2 * old.capacity(), old.position() + wanted));
+            int capacity = Math.min(CHUNK_BYTES, Math.max(4 * old.capacity(), old.position() + wanted));
             last.bytes = ByteBuffer.allocate(capacity).put(old.flip());
         }
         return last;

@@ -1,14 +1,11 @@
 package dev.ariadne.host.runtime;
 
-import dev.ariadne.host.Host;
+import dev.ariadne.host.SendBacklog;
 
 /** Memory that many connections share. While it is scarce, a connection that occupies it without making progress is closed. */
 final class SharedSpace {
-    /** Two maximal messages leave space for smaller ones. More space lets more large messages travel at once, and needs a larger heap. */
-    static final long BYTES_MAX = 5L * Host.MESSAGE_BYTES_MAX / 2;
-
     /** A connection may always occupy this much, so small messages pass even if the shared space is exhausted. */
-    static final int SMALL_BYTES = 4 << 10;
+    static final int SMALL_BYTES = SendBacklog.SMALL_BYTES;
 
     private long usedBytes;
     private boolean hasRejected;
@@ -16,7 +13,7 @@ final class SharedSpace {
 
     /** Returns whether the given number of bytes is free, and otherwise remembers the shortage. */
     boolean admits(long bytes) {
-        boolean fits = usedBytes + bytes <= BYTES_MAX;
+        boolean fits = usedBytes + bytes <= SendBacklog.SHARED_BYTES_MAX;
         hasRejected |= !fits;
         return fits;
     }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -187,10 +188,7 @@ class HostRuntimeTest {
 
     @Test
     void tls_requires_a_certificate_for_the_id_of_the_sender() throws Exception {
-        X509Bundle authority = new CertificateBuilder()
-                .subject("CN=authority")
-                .setIsCertificateAuthority(true)
-                .buildSelfSigned();
+        X509Bundle authority = authority();
         SSLContext ninth = context(authority, "node-9");
         try (var unused = start(1, context(authority, "node-1"), this::echo);
                 var client = start(9, ninth, Requester::new)) {
@@ -205,10 +203,7 @@ class HostRuntimeTest {
 
     @Test
     void tls_sends_nothing_to_a_server_with_the_certificate_of_another_process() throws Exception {
-        X509Bundle authority = new CertificateBuilder()
-                .subject("CN=authority")
-                .setIsCertificateAuthority(true)
-                .buildSelfSigned();
+        X509Bundle authority = authority();
         try (ServerSocket server = context(authority, "node-2")
                         .getServerSocketFactory()
                         .createServerSocket(port, 5, InetAddress.getByName("127.0.0.1"));
@@ -218,6 +213,55 @@ class HostRuntimeTest {
                 assertThat(hasData(socket)).isFalse();
             }
         }
+    }
+
+    @Test
+    void a_server_or_a_client_with_the_certificate_of_another_id_does_not_start() throws Exception {
+        X509Bundle authority = authority();
+        X509Bundle onlyForClients = new CertificateBuilder()
+                .subject("CN=node-2")
+                .addExtendedKeyUsageClientAuth()
+                .buildIssuedBy(authority);
+        for (SSLContext second : List.of(context(authority, "node-2"), context(authority, onlyForClients))) {
+            for (int id : List.of(1, 9)) {
+                assertThatThrownBy(() -> start(id, second, this::echo))
+                        .hasMessage(
+                                "process %s has a certificate for [node-2]: pass a TLS context with a certificate for node-%s",
+                                id, id);
+            }
+            start(2, second, this::echo).close();
+        }
+        assertThatThrownBy(() -> start(1, SSLContext.getDefault(), this::echo))
+                .hasMessageStartingWith("process 1 has no certificate");
+        assertThat(directory.resolve("n1")).doesNotExist();
+    }
+
+    @Test
+    void a_client_that_only_listens_gets_messages_after_a_restart_of_its_server() throws Exception {
+        Semaphore news = new Semaphore(0);
+        try (var unused = start(9, host -> {
+            host.send(1, new byte[1], "subscribe");
+            return (from, message) -> news.release(message[0] == 2 ? 1 : 0);
+        })) {
+            start(1, HostRuntimeTest::publish).close();
+            try (var server = start(1, HostRuntimeTest::publish)) {
+                news.acquire();
+                assertThat(server.droppedMessages()).isPositive();
+            }
+        }
+    }
+
+    private static Booted publish(Host host) {
+        host.send(9, new byte[] {(byte) host.incarnation()}, "news");
+        host.after(20_000_000, () -> publish(host));
+        return (from, message) -> {};
+    }
+
+    private static X509Bundle authority() throws Exception {
+        return new CertificateBuilder()
+                .subject("CN=authority")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
     }
 
     /** Sends a greeting and a message, and returns whether the process responds instead of closing the connection. */
@@ -237,7 +281,10 @@ class HostRuntimeTest {
     }
 
     private static SSLContext context(X509Bundle authority, String name) throws Exception {
-        X509Bundle own = new CertificateBuilder().subject("CN=" + name).buildIssuedBy(authority);
+        return context(authority, new CertificateBuilder().subject("CN=" + name).buildIssuedBy(authority));
+    }
+
+    private static SSLContext context(X509Bundle authority, X509Bundle own) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(own.toKeyManagerFactory().getKeyManagers(), new TrustManager[] {authority.toTrustManager()}, null);
         return context;
