@@ -1,5 +1,8 @@
 package dev.ariadne.checker.report;
 
+import dev.ariadne.checker.search.Vacuity;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import java.util.function.Consumer;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
@@ -18,29 +21,49 @@ public final class Linearizability {
     /**
      * Asserts that the recorded operations are linearizable with respect to a model. Each key is checked separately.
      *
-     * @throws AssertionError if they are not, if the search runs out of steps, or if no read succeeded
+     * @throws AssertionError if they are not, if the search runs out of steps, or if no read succeeded. Also if no write
+     *     succeeded, except in a simulation, which lists that as not checked unless a write succeeds in another run.
      * @throws IllegalArgumentException if the model does not support one of the operations
      */
     public static void assertHolds(Model<?> model, Recorder history) {
-        long operations = history.history().operations().size();
-        assertHolds(model, history, Limits.steps(Math.max(MIN_STEPS, STEPS_PER_OPERATION * operations)));
+        assertHolds(model, history, usualLimits(history));
     }
 
     /** Like {@link #assertHolds(Model, Recorder)}, with a different step budget. */
     public static void assertHolds(Model<?> model, Recorder recorder, Limits limits) {
+        assertHolds(model, recorder, limits, error -> {
+            throw error;
+        });
+    }
+
+    /** Like {@link #assertHolds(Model, Recorder)}, but passes the error to a handler if the search runs out of steps. */
+    @Internal
+    public static void assertHolds(Model<?> model, Recorder history, Consumer<AssertionError> ifTooHard) {
+        assertHolds(model, history, usualLimits(history), ifTooHard);
+    }
+
+    private static Limits usualLimits(Recorder history) {
+        long operations = history.history().operations().size();
+        return Limits.steps(Math.max(MIN_STEPS, STEPS_PER_OPERATION * operations));
+    }
+
+    private static void assertHolds(Model<?> model, Recorder recorder, Limits limits, Consumer<AssertionError> ifTooHard) {
         History history = recorder.history();
         Verdict verdict = LinearizabilityChecker.check(model, history, limits);
+        boolean isSimulated = SimulatorLink.reportGaps(() -> FunctionCoverage.gapsOf(model.partitions(history)));
+        // The faults of one seed can make all its writes fail.
+        if (verdict.isLinearizable() || (isSimulated && verdict.reason().equals(Vacuity.NO_WRITE))) {
+            return;
+        }
         if (verdict.isVacuous()) {
             throw AssertionMessages.nothingToCheck("linearizability", verdict.reason(), recorder);
         }
-        if (verdict.isLinearizable()) {
-            return;
-        }
         String subject = "The history" + (verdict.key() == null ? "" : " of key " + Labels.value(verdict.key()));
         if (verdict.answer() == Answer.UNKNOWN) {
-            throw new AssertionError(subject + " could not be checked for linearizability within the step budget: "
+            ifTooHard.accept(new AssertionError(subject + " could not be checked for linearizability within the step budget: "
                     + verdict.reason() + ".\n" + recorder
-                    + "\nWrite unique values, use more keys or fewer clients, or pass a larger Limits.steps(...).");
+                    + "\nWrite unique values, use more keys or fewer clients, or pass a larger Limits.steps(...)."));
+            return;
         }
         String explanation = Report.of("", "", model, history, verdict).text();
         String time = history.operations().stream()

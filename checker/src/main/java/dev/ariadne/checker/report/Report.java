@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * always produce the same bytes.
  *
  * <p>Objects that are not linearizable come first, in order of their failing events. Objects with an unknown verdict
- * follow, and then the linearizable objects. A history in which no read succeeded is shown as unknown, and not as
+ * follow, and then the linearizable objects. A {@linkplain Verdict#isVacuous vacuous} history is shown as unknown, and not as
  * linearizable.
  */
 public final class Report {

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.report;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
@@ -39,8 +40,9 @@ public final class SimulatorLink {
     private SimulatorLink() {}
 
     /**
-     * The listener receives the events of {@link RecorderListener}, and two more. "HOLDS" is any verdict but a violation. "VIOLATED" comes with a
-     * {@code Supplier} of a map, which has the HTML "page" of the history, and the "events" of the contradicting operations.
+     * The listener receives the events of {@link RecorderListener}, and three more. "HOLDS" is any verdict but a violation. "VIOLATED" comes with a
+     * {@code Supplier} of a map, which has the HTML "page" of the history, and the "events" of the contradicting operations. "GAPS" comes with a
+     * {@code Supplier} of {@link FunctionCoverage#gapsOf}, which the simulator calls at once if the current thread belongs to a run.
      */
     public static void connect(BiConsumer<String, Object> listener) {
         simulator = listener;
@@ -57,6 +59,17 @@ public final class SimulatorLink {
                     "page", explained.page, "events", eventsOf(history, explained.invocations, explained.impossible));
         };
         simulator.accept(isViolated ? "VIOLATED" : "HOLDS", values);
+    }
+
+    /** Offers the gaps of a history to the simulator, and returns whether a run has taken them. */
+    static boolean reportGaps(Supplier<Map<String, Boolean>> gaps) {
+        AtomicBoolean isTaken = new AtomicBoolean();
+        Supplier<Map<String, Boolean>> offer = () -> {
+            isTaken.set(true);
+            return gaps.get();
+        };
+        simulator.accept("GAPS", offer);
+        return isTaken.get();
     }
 
     private static Explanation explain(Model<?> model, History history, Verdict verdict) {

@@ -37,7 +37,8 @@ public final class LinearizabilityChecker {
     }
 
     /**
-     * Checks a history, with the same results as {@code ariadne check}. The answer is unknown if no read has succeeded.
+     * Checks a history, with the same results as {@code ariadne check}. The answer is unknown if no read has succeeded,
+     * or if the history has writes and none of them is known to have taken effect.
      *
      * @throws IllegalArgumentException if the model does not support one of the operations, or if the verdict depends on
      *     the {@linkplain dev.ariadne.checker.model.ModelOptions.NilRead#UNSTATED unstated meaning} of a nil read
@@ -64,7 +65,7 @@ public final class LinearizabilityChecker {
     @Internal
     public static Verdict check(Engine engine, Model<?> model, History history, Limits limits) {
         Verdict verdict = check(engine, model.partitions(history), limits, 1);
-        return new Verdict(verdict.objects(), Optional.of(OutcomeCounts.of(history)), false);
+        return new Verdict(verdict.objects(), Optional.of(OutcomeCounts.of(history)), Optional.empty());
     }
 
     /**

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param objects the verdict on each object, in order of first use
  * @param outcomes the numbers of successful, failed and indeterminate operations, if {@link LinearizabilityChecker} has
  *     checked a whole history
- * @param isVacuous whether the history is linearizable only because no read has succeeded; the answer is then unknown
+ * @param vacuity the reason, if the history is linearizable only because no read or none of its writes has succeeded; the
+ *     answer is then unknown
  */
-public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes, boolean isVacuous) {
+public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes, Optional<String> vacuity) {
     private static final OfObject NONE = new OfObject(null, ObjectVerdict.linearizable(0, 0));
 
     /** The verdict on one object. The key is null if the operations have none. */
@@ -29,15 +30,19 @@ public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes, 
 
     /** Creates a verdict without the numbers of operations. */
     public Verdict(List<OfObject> objects) {
-        this(objects, Optional.empty(), false);
+        this(objects, Optional.empty(), Optional.empty());
     }
 
-    /** Returns this verdict on the partitions of a history, with its counts, and as unknown if no read has succeeded. */
+    /** Returns this verdict on the partitions of a history, with its counts, and as unknown if it is vacuous. */
     @Internal
     public Verdict about(History history, List<Partition> partitions) {
-        boolean hasRead = partitions.stream()
-                .anyMatch(partition -> partition.operations().stream().anyMatch(partition.model()::observes));
-        return new Verdict(objects, Optional.of(OutcomeCounts.of(history)), !hasRead && isLinearizable());
+        OutcomeCounts counts = OutcomeCounts.of(history);
+        return new Verdict(objects, Optional.of(counts), isLinearizable() ? Vacuity.of(partitions, counts) : Optional.empty());
+    }
+
+    /** Returns whether the history shows nothing about the system; see {@link #vacuity}. */
+    public boolean isVacuous() {
+        return vacuity.isPresent();
     }
 
     /** Returns the most severe answer of any object. */
@@ -81,9 +86,8 @@ public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes, 
 
     /** Returns the object with the most severe answer. The earliest event breaks ties. */
     private OfObject worst() {
-        if (isVacuous) {
-            String noun = outcomes.filter(counts -> counts.succeeded() == 0).isPresent() ? "operation" : "read";
-            return new OfObject(null, ObjectVerdict.unknown(0, 0, 0, "no " + noun + " succeeded"));
+        if (vacuity.isPresent()) {
+            return new OfObject(null, ObjectVerdict.unknown(0, 0, 0, vacuity.get()));
         }
         OfObject worst = NONE;
         for (OfObject object : objects) {

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.check;
 
+import dev.ariadne.checker.report.FunctionCoverage;
 import com.google.common.base.Preconditions;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnParser;
@@ -62,7 +63,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "2:usage error, unreadable or ambiguous file, or engines that disagree",
             "1:not linearizable, or the isolation level is violated",
-            "3:unknown, for example because the step budget ran out or no read succeeded",
+            "3:unknown, for example because the step budget ran out, or no read or no write succeeded",
             "0:linearizable, or the isolation level holds"
         })
 public class CheckCommand extends BaseCommand implements Callable<Integer> {
@@ -413,6 +414,13 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         }
         Verdict verdict = checked.verdicts.verdict().about(history, checked.partitions);
         print(name, history, verdict, checked.verdicts, options);
+        if (verdict.isLinearizable()) {
+            FunctionCoverage.gapsOf(checked.partitions).forEach((gap, isOpen) -> {
+                if (isOpen) {
+                    out().printf("not checked: %s%n", gap);
+                }
+            });
+        }
         recording.remarks().forEach(out()::println);
         return explain(name, checked.model, recording, verdict, End.of(verdict.answer()));
     }

@@ -52,6 +52,11 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
             printFacts(history, out);
             return Decision.UNKNOWN;
         }
+        if (lacksWrites(history)) {
+            out.println(prefix + "unknown whether " + name + ": no write succeeded");
+            printFacts(history, out);
+            return Decision.UNKNOWN;
+        }
         if (name.equals("causal")) {
             return causal(prefix, history, out);
         }
@@ -101,6 +106,15 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
                     + " supports only read and write, not " + operation.function());
         }
         return writes || (operation.ok() && (operation.output() != null || nilIsRead || operation.keyWasMissing()));
+    }
+
+    /** Returns whether the history has writes, but none of them has succeeded, and every read has seen the initial value. */
+    private boolean lacksWrites(History history) {
+        List<Operation> relevant = history.operations().stream().filter(this::tells).toList();
+        return relevant.stream().anyMatch(each -> each.function().equals("write"))
+                && relevant.stream()
+                        .filter(Operation::ok)
+                        .allMatch(each -> each.function().equals("read") && Objects.equals(each.output(), initial));
     }
 
     /** Returns a value that is written twice to one register or equals the initial value, or null if there is none. */

@@ -63,6 +63,28 @@ class CheckCountsTest extends CheckFixture {
                         "3 operations: 0 succeeded, 0 failed, 3 indeterminate");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --level sequential", " --level causal"})
+    void history_without_a_successful_write_exits_with_3(String level) throws IOException {
+        String history = """
+                {"client":0,"op":"write","input":1,"call":1,"return":2,"status":"fail"}
+                {"client":1,"op":"read","output":0,"call":3,"return":4,"status":"ok"}
+                """;
+        assertThat(check(history, "--model register --initial 0" + level)).isEqualTo(3);
+        assertThat(out.toString()).startsWith("unknown").contains("no write succeeded");
+    }
+
+    @Test
+    void pass_names_a_function_that_never_changed_the_state() throws IOException {
+        String history = """
+                {"client":0,"op":"write","input":1,"call":1,"return":2}
+                {"client":0,"op":"cas","input":[7,8],"output":false,"call":3,"return":4}
+                """;
+        assertThat(check(history, "--model cas-register --initial 0")).isZero();
+        assertThat(out.toString().lines().filter(line -> line.startsWith("not checked")))
+                .containsExactly("not checked: no cas changed the state");
+    }
+
     @Test
     void reports_do_not_call_a_history_without_a_success_linearizable() throws IOException {
         Path page = directory.resolve("page.html");

@@ -20,11 +20,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes where in a traced run the clients have recorded each operation, and turns the checker's verdict into a {@link Contradiction}. The checker is an
- * optional library, whose class {@code SimulatorLink} defines the events and their values.
+ * Notes where in a traced run the clients have recorded each operation, and turns the checker's verdict into a {@link Contradiction}. In every run, it
+ * also collects the gaps of the checked histories. The checker is an optional library, whose class {@code SimulatorLink} defines the events and their values.
  */
 public final class HistoryLog {
-    /** The log of the run that this thread drives, if that run is traced. */
+    /** The log of the run that this thread drives. */
     private static final ThreadLocal<@Nullable HistoryLog> OF_THREAD = new ThreadLocal<>();
 
     /** The key of a process's {@link MachineListener} in {@link Guest#statics}. */
@@ -44,7 +44,7 @@ public final class HistoryLog {
     }
 
     private final World world;
-    private final Chronicle chronicle;
+    private final Map<String, Boolean> gaps = new LinkedHashMap<>();
     private final ListMultimap<Object, Position> positions = ArrayListMultimap.create();
 
     /** Explains the latest verdict; null unless that verdict was a violation. */
@@ -55,31 +55,30 @@ public final class HistoryLog {
     /** Receives the checker's events from the threads of one machine. */
     public interface MachineListener extends BiConsumer<String, Object> {}
 
-    private HistoryLog(World world, Chronicle chronicle) {
+    private HistoryLog(World world) {
         this.world = world;
-        this.chronicle = chronicle;
     }
 
     private static void route(String event, Object value) {
         Guest guest = Agent.isInstalled() ? Guest.current() : null;
         HistoryLog log = guest == null ? OF_THREAD.get() : null;
         if (log != null) {
-            log.add(event, value, log.chronicle.runningProcess(), "");
+            Chronicle chronicle = log.world.trace().chronicle();
+            log.add(event, value, chronicle == null ? 0 : chronicle.runningProcess(), "");
         } else if (guest != null && !guest.isKilled() && guest.statics().get(KEY) instanceof MachineListener machine) {
             machine.accept(event, value);
         }
     }
 
-    /** Returns the log of the run that this thread drives, or null if that run is not traced. */
+    /** Returns the log of the run that this thread drives, or null if it drives none. */
     public static @Nullable HistoryLog current() {
         return OF_THREAD.get();
     }
 
-    /** Performs a run on this thread, with a log if the run is traced. */
+    /** Performs a run on this thread, with a new log. */
     public static <T> T during(World world, Supplier<T> run) {
         HistoryLog outer = OF_THREAD.get();
-        Chronicle chronicle = world.trace().chronicle();
-        OF_THREAD.set(chronicle == null ? null : new HistoryLog(world, chronicle));
+        OF_THREAD.set(new HistoryLog(world));
         try {
             return run.get();
         } finally {
@@ -89,7 +88,13 @@ public final class HistoryLog {
 
     /** Adds an event of the checker. */
     public void add(String event, Object value, long process, String thread) {
-        if (value instanceof Supplier<?> explanation) {
+        Chronicle chronicle = world.trace().chronicle();
+        if (event.equals("GAPS")) {
+            ((Map<?, ?>) ((Supplier<?>) value).get())
+                    .forEach((text, isOpen) -> gaps.merge((String) text, (Boolean) isOpen, Boolean::logicalAnd));
+        } else if (chronicle == null) {
+            return;
+        } else if (value instanceof Supplier<?> explanation) {
             violation = event.equals("VIOLATED") ? explanation : null;
             verdictTime = world.now();
         } else {
@@ -103,6 +108,11 @@ public final class HistoryLog {
                             chronicle.events().size(),
                             chronicle.activities().size()));
         }
+    }
+
+    /** Returns each possible gap of the checked histories, such as "no cas changed the state", and whether all of them have it. */
+    public Map<String, Boolean> gaps() {
+        return gaps;
     }
 
     /** Attaches the contradiction to the chronicle, if the run has failed in the instant in which the checker found it. */
@@ -149,6 +159,7 @@ public final class HistoryLog {
             return Optional.of(recorded.get(0));
         }
         long time = (Long) valueOf(event, "nanos");
+        Chronicle chronicle = Objects.requireNonNull(world.trace().chronicle());
         List<Event> instant =
                 chronicle.events().stream().filter(each -> each.time() == time).toList();
         List<Event> messages = instant.stream()
