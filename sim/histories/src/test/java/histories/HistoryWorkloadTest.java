@@ -1,5 +1,7 @@
 package histories;
 
+import dev.ariadne.checker.report.Linearizability;
+import dev.ariadne.checker.history.Recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -396,6 +398,51 @@ class HistoryWorkloadTest {
         NotChecked gaps = new NotChecked(runner(simulation));
         gaps.add(replay(simulation, CRASH));
         assertThat(gaps.shortLines()).anyMatch(line -> line.contains("no final reads"));
+    }
+
+    @Test
+    void event_driven_clients_run_without_faults_and_get_no_dense_runs() {
+        Simulation simulation = sim -> {
+            startServer(sim, Bug.NONE);
+            workload = HistoryWorkload.of(sim, Models.register(0L), HistoryWorkloadTest::generate)
+                    .hostClients(List.of(5, 6), RegisterClient::new, RegisterClient::perform);
+            workload.run();
+        };
+        Sim sim = Sim.play(simulation, 1, Budget.USUAL, new Trace());
+        assertThat(sim.violation()).isNull();
+        assertThat(operations()).hasSizeGreaterThan(400).allMatch(Operation::ok);
+        assertThat(Simulator.of(sim).allowsDenseRuns()).isFalse();
+    }
+
+    @Test
+    void a_function_without_an_effect_is_a_gap_until_any_run_has_one() {
+        Simulation idle = sim -> {
+            Recorder history = new Recorder();
+            history.write(0, 1, () -> {
+                throw new TimeoutException();
+            });
+            history.compareAndSet(0, 7, 8, () -> false);
+            history.read(0, () -> 0);
+            Linearizability.assertHolds(Models.register(0L), history);
+        };
+        Simulation swapping = sim -> {
+            Recorder history = new Recorder();
+            history.compareAndSet(0, 0, 8, () -> true);
+            Linearizability.assertHolds(Models.register(0L), history);
+        };
+        NotChecked gaps = new NotChecked(runner(idle));
+        Sim first = Sim.play(idle, 1, Budget.USUAL, new Trace());
+        gaps.add(first);
+        assertThat(first.violation()).isNull();
+        assertThat(gaps.shortLines())
+                .containsExactly(
+                        "Not checked:",
+                        "  - In all checked histories, no cas changed the state.",
+                        "  - In all checked histories, no write succeeded.");
+
+        gaps.add(Sim.play(swapping, 2, Budget.USUAL, new Trace()));
+        gaps.add(first);
+        assertThat(gaps.shortLines()).containsExactly("Not checked:", "  - In all checked histories, no write succeeded.");
     }
 
     @Test

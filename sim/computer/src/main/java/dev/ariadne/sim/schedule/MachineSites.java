@@ -120,8 +120,16 @@ public final class MachineSites {
 
     /** Returns whether the machine has come to the pass or the wait at which a switch is planned. */
     public boolean hasReached(Switch planned) {
+        return chancesFor(planned) >= planned.nth();
+    }
+
+    /** Returns the number of passes or waits so far at the site of a switch. */
+    public long chancesFor(Switch planned) {
         return reached.stream()
-                .anyMatch(site -> site.name.equals(planned.site()) && site.chancesFor(planned) >= planned.nth());
+                .filter(site -> site.name.equals(planned.site()))
+                .mapToLong(site -> site.chancesFor(planned))
+                .max()
+                .orElse(0);
     }
 
     /** Returns a switch at each of the other sites of its source file that the machine has passed. The sites of its method come first. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.histories;
 
+import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.report.Linearizability;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>An operation that ends with an exception is indeterminate: it may take effect at any later time, or never. After the faults, every client must
- * be able to read every key, and every other function must succeed once.
+ * be able to read every key, and every other function must succeed once. Like any workload, clients on machines also get dense runs.
  */
 public final class HistoryWorkload {
     /** The number of operations of a fast client in one fault window. A machine gets fewer, because its operations cost much more CPU time. */
@@ -75,6 +76,9 @@ public final class HistoryWorkload {
 
     /** The scripts of the clients on machines, by their names. */
     private final Map<String, @Nullable Script> machineClients = new TreeMap<>();
+
+    /** Null unless the clients on machines run densely. */
+    private @Nullable Rounds rounds;
 
     private long generated;
     private boolean hasRun;
@@ -131,6 +135,12 @@ public final class HistoryWorkload {
         return this;
     }
 
+    /** Turns the test's dense runs off. Call this method if an operation can wait for a later one. */
+    public HistoryWorkload withoutDenseRuns() {
+        harness.forbidDenseRuns();
+        return this;
+    }
+
     /** Returns the history, to which a test can add its own operations and checks. */
     public Recorder history() {
         return history;
@@ -142,13 +152,22 @@ public final class HistoryWorkload {
      * @throws AssertionError if the history is not linearizable
      */
     public void run(Faults faults) {
+        runDuring(() -> sim.run(faults));
+    }
+
+    /** Like {@link #run(Faults)}, but runs the clients for ten seconds without faults. */
+    public void run() {
+        runDuring(sim::run);
+    }
+
+    private void runDuring(Runnable load) {
         checkNotRun();
         if (hostClients.isEmpty() && machineClients.isEmpty()) {
             throw new IllegalStateException("The history has no clients. Call clients() or hostClients() first.");
         }
         hasRun = true;
-        harness.whenFaultsBegin(this::start);
-        sim.run(faults);
+        harness.whenLoadBegins(this::start);
+        load.run();
         harness.awaitRecovery(
                 () -> hostClients.stream().noneMatch(HostClient::isWorking),
                 () -> hostClients.stream()
@@ -156,7 +175,15 @@ public final class HistoryWorkload {
                         .map(HostClient::describe)
                         .collect(Collectors.joining()));
         hostClients.forEach(HostClient::reportIfDown);
-        Linearizability.assertHolds(model, history);
+        Linearizability.assertHolds(model, history, this::reportHardHistory);
+    }
+
+    /** The test has not chosen the pace of a dense run, so a history that is too hard for the checker does not fail such a run. */
+    private void reportHardHistory(AssertionError error) {
+        if (rounds == null) {
+            throw error;
+        }
+        harness.notChecked("The history of a dense run exceeded the checker's budget. Write unique values, or use more keys.");
     }
 
     private void checkNotRun() {
@@ -179,24 +206,39 @@ public final class HistoryWorkload {
         List<Script> scripts = new ArrayList<>();
         hostClients.forEach(client -> scripts.add(new Script(sim, client.name(), finalCalls)));
         machineClients.keySet().forEach(name -> scripts.add(new Script(sim, name, finalCalls)));
+        List<Script> onMachines = scripts.subList(hostClients.size(), scripts.size());
+        onMachines.forEach(script -> machineClients.put(script.client, script));
+        rounds = harness.denseSchedule()
+                .filter(any -> !onMachines.isEmpty())
+                .map(schedule -> new Rounds(sim, schedule, onMachines, draws, windowNanos / MACHINE_OPERATIONS))
+                .orElse(null);
         for (int index = 0; index < scripts.size(); index++) {
-            boolean isHost = index < hostClients.size();
             Script script = scripts.get(index);
             Call onlyRead = hasReader && index == scripts.size() - 1 ? finalCalls.read : null;
-            long meanPause = 100 + windowNanos / (isHost ? HOST_OPERATIONS : MACHINE_OPERATIONS);
-            for (long total = 0; total < windowNanos; ) {
-                // Half of the operations follow their predecessor closely, so that they see a write that is still
-                // spreading.
-                long pause = 1 + draws.nextLong(draws.nextBoolean() ? meanPause / 50 : 4 * meanPause);
-                Call call = generate(draws);
-                script.add(pause, onlyRead == null ? call : onlyRead.withKey(call.key()));
-                total += pause;
-            }
-            if (isHost) {
+            if (index < hostClients.size()) {
+                fill(script, draws, windowNanos, HOST_OPERATIONS, onlyRead);
                 hostClients.get(index).start(script);
+            } else if (rounds == null) {
+                fill(script, draws, windowNanos, MACHINE_OPERATIONS, onlyRead);
             } else {
-                machineClients.put(script.client, script);
+                Stream.generate(() -> generate(draws)).limit(rounds.operationsPerClient()).forEach(call -> script.add(0, call));
             }
+        }
+        if (rounds != null) {
+            harness.addRounds(rounds);
+        }
+    }
+
+    /** @param onlyRead null unless the client only reads */
+    private void fill(Script script, Draws draws, long windowNanos, int operations, @Nullable Call onlyRead) {
+        long meanPause = 100 + windowNanos / operations;
+        for (long total = 0; total < windowNanos; ) {
+            // Half of the operations follow their predecessor closely, so that they see a write that is still
+            // spreading.
+            long pause = 1 + draws.nextLong(draws.nextBoolean() ? meanPause / 50 : 4 * meanPause);
+            Call call = generate(draws);
+            script.add(pause, onlyRead == null ? call : onlyRead.withKey(call.key()));
+            total += pause;
         }
     }
 
@@ -209,24 +251,38 @@ public final class HistoryWorkload {
         if (script == null) {
             throw new IllegalStateException("The clients of a history need HistoryWorkload.run instead of sim.run.");
         }
-        for (Script.Step step = script.next(); step != null; step = script.next()) {
-            TimeUnit.NANOSECONDS.sleep(step.at() - sim.world().now());
-            Call call = step.call();
-            if (call != null) {
-                client.attempt(() -> {
-                    Exception failure = history.call(
-                                    client.id(),
-                                    call.key(),
-                                    call.function(),
-                                    call.input(),
-                                    () -> Values.normalize(operation.perform(call)))
-                            .exception();
-                    script.completed(failure);
-                    if (failure != null) {
-                        throw failure;
-                    }
-                });
+        if (rounds != null) {
+            while (rounds.hasRoundsLeft()) {
+                rounds.awaitNext();
+                for (Script.Step step = script.nextOfRound(); step != null; step = script.nextOfRound()) {
+                    perform(client, operation, script, step);
+                }
             }
+            script.endRounds();
         }
+        for (Script.Step step = script.next(); step != null; step = script.next()) {
+            perform(client, operation, script, step);
+        }
+    }
+
+    private void perform(Client client, Operation operation, Script script, Script.Step step) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(step.at() - sim.world().now());
+        Call call = step.call();
+        if (call == null) {
+            return;
+        }
+        harness.operationStarts(step.at());
+        client.attempt(() -> {
+            Recorder.Result<?> result = history.call(
+                    client.id(), call.key(), call.function(), call.input(), () -> Values.normalize(operation.perform(call)));
+            if (rounds != null && result.outcome() == Outcome.UNKNOWN && !call.isRead()) {
+                rounds.countIndeterminateWrite();
+            }
+            Exception failure = result.exception();
+            script.completed(failure);
+            if (failure != null) {
+                throw failure;
+            }
+        });
     }
 }

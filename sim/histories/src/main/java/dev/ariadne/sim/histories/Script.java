@@ -27,6 +27,7 @@ final class Script {
     private final FinalCalls finalCalls;
     private final Queue<Step> listed = new ArrayDeque<>();
     private final Queue<Draft> drafts = new ArrayDeque<>();
+    private final Queue<Step> round = new ArrayDeque<>();
 
     /** The final operations that have not succeeded yet; null until the first of them is due. */
     private @Nullable Queue<Call> remaining;
@@ -65,6 +66,39 @@ final class Script {
         }
     }
 
+    /** Gives the next generated operations one time, so that they form a round. */
+    void listDrafts(int count, long pauseNanos) {
+        for (int i = 0; i < count && !drafts.isEmpty(); i++) {
+            listed.add(new Step(Math.max(sim.world().now(), harness.generatesFrom()) + pauseNanos, drafts.remove().call()));
+        }
+    }
+
+    /** Returns {@link Long#MAX_VALUE} if no listed operation is left. */
+    long nextListedTime() {
+        return listed.isEmpty() ? Long.MAX_VALUE : listed.element().at();
+    }
+
+    /** Makes the listed operations with the given time the current round, and returns their number. */
+    int beginRound(long time) {
+        while (nextListedTime() == time) {
+            addToPlan(listed.element());
+            round.add(listed.remove());
+        }
+        return round.size();
+    }
+
+    /** Returns null at the end of the current round. */
+    @Nullable
+    Step nextOfRound() {
+        return round.poll();
+    }
+
+    /** Leaves only the final operations. */
+    void endRounds() {
+        listed.clear();
+        drafts.clear();
+    }
+
     /** Returns the next step, or null if the client has finished. */
     @Nullable
     Step next() {
@@ -73,7 +107,7 @@ final class Script {
         if (!listed.isEmpty()) {
             step = listed.remove();
             addToPlan(step);
-        } else if (!harness.faultsAreActive() || remaining != null) {
+        } else if (!harness.isUnderLoad() || remaining != null) {
             step = nextFinal(now);
         } else if (drafts.isEmpty()) {
             step = new Step(now + WAIT_NANOS, null);

@@ -22,6 +22,8 @@ public record Gap(
         OMITTED_RUNS,
         OMITTED_FAULTS,
         UNOBSERVED_DATA,
+        /** No run has had some event; see {@link #ofAllRuns}. */
+        MISSING_EVENT,
         /** The run differs from what the test has requested, or from a real computer. */
         LIMIT,
         SHARED_ENUM,
@@ -46,6 +48,16 @@ public record Gap(
 
     public static Gap counting(Kind kind, String key, long count, LongFunction<String> wording) {
         return new Gap(kind, key, wording.apply(count), new Tally(count, wording));
+    }
+
+    /** Returns a gap that any run can close. Its tally counts the runs that have done so. */
+    public static Gap ofAllRuns(String description, boolean isOpen) {
+        return counting(Kind.MISSING_EVENT, description, isOpen ? 0 : 1, any -> description);
+    }
+
+    /** Returns whether the list must omit this entry. */
+    public boolean isClosed() {
+        return kind == Kind.MISSING_EVENT && tally != null && tally.count > 0;
     }
 
     /** Returns the entry for this gap and a later one with the same key. */

@@ -1,5 +1,13 @@
 package dev.ariadne.sim.harness;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import dev.ariadne.sim.workload.load.ClientRounds;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.schedule.DenseSchedule;
+import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.nemesis.Knob;
@@ -26,6 +34,14 @@ public final class HistoryHarness {
     private final Set<String> programs = new TreeSet<>();
     private final List<TimedOperation> operations = new ArrayList<>();
     private final List<LongConsumer> starts = new ArrayList<>();
+    private final SortedMap<Long, SwitchPasses> switchPasses = new TreeMap<>();
+
+    /** The dense rounds of the current load. */
+    final List<ClientRounds> rounds = new ArrayList<>();
+
+    private boolean hasLoadWithoutFaults;
+    private boolean hasMachineClients;
+    private boolean allowsDenseRuns = true;
 
     HistoryHarness(Simulator simulator) {
         this.simulator = simulator;
@@ -39,6 +55,7 @@ public final class HistoryHarness {
     public String addClient(Client.Code code, Object testCode) {
         String name = simulator.participants.nextClientName();
         simulator.participants.client(name, code, testCode);
+        hasMachineClients = true;
         return name;
     }
 
@@ -63,21 +80,80 @@ public final class HistoryHarness {
         notChecked("The history lacks some final operations, because " + client + " was down after the faults.");
     }
 
-    /** Runs an action when the next fault window opens, before the clients on machines start. It receives the window's length in nanoseconds. */
-    public void whenFaultsBegin(LongConsumer action) {
+    /** Returns whether a history has clients on machines. Only such a history can run densely. */
+    boolean hasMachineClients() {
+        return hasMachineClients;
+    }
+
+    boolean allowDenseRuns() {
+        return allowsDenseRuns;
+    }
+
+    public void forbidDenseRuns() {
+        allowsDenseRuns = false;
+    }
+
+    /** Returns nothing unless the run is dense. */
+    public Optional<DenseSchedule> denseSchedule() {
+        return simulator.schedule.dense();
+    }
+
+    public boolean pausesRounds() {
+        return simulator.spec.pausesRounds();
+    }
+
+    /** Makes the run wait for dense rounds. Call this method when the load begins. */
+    public void addRounds(ClientRounds added) {
+        rounds.add(added);
+    }
+
+    /**
+     * Runs an action when the next load begins, before the clients on machines start. The load lasts as long as the fault window, if there is one.
+     *
+     * @param action receives the length of the load in nanoseconds
+     */
+    public void whenLoadBegins(LongConsumer action) {
         starts.add(action);
     }
 
-    void faultsBegin(long windowNanos) {
+    /** Returns whether a history waits for the next load. */
+    boolean isDue() {
+        return !starts.isEmpty();
+    }
+
+    void beginLoad(long nanos) {
+        hasLoadWithoutFaults = isDue() && !simulator.participants.faultsAreActive();
         if (!starts.isEmpty() && !simulator.hasMachines()) { // the threads of machines never keep their exact times
             simulator.world.keyLatenciesByTime();
         }
-        starts.forEach(action -> action.accept(windowNanos));
+        starts.forEach(action -> action.accept(nanos));
         starts.clear();
     }
 
-    public boolean faultsAreActive() {
-        return simulator.participants.faultsAreActive();
+    void endLoad() {
+        hasLoadWithoutFaults = false;
+        rounds.clear();
+    }
+
+    /** Returns whether the final operations are not due yet. */
+    public boolean isUnderLoad() {
+        return hasLoadWithoutFaults || simulator.participants.faultsAreActive();
+    }
+
+    /** Must be called when a client on a machine starts an operation that has the given time in the plan. */
+    public void operationStarts(long time) {
+        SimThread.simulate(() -> {
+            List<TimedFault> lines = Switches.of(simulator.spec.given());
+            if (!lines.isEmpty() && lines.size() <= SwitchPasses.SWITCHES_MAX && !switchPasses.containsKey(time)) {
+                List<Switch> planned = lines.stream().map(line -> Switches.fromLine(line.fault())).toList();
+                switchPasses.put(time, SwitchPasses.of(simulator.schedule, planned));
+            }
+        });
+    }
+
+    /** Returns the passes at each {@link #operationStarts start}, by its time in the plan. The result is empty unless the plan has a few switches. */
+    public SortedMap<Long, SwitchPasses> switchPasses() {
+        return switchPasses;
     }
 
     /** Returns the time from which the run generates its operations. The given plan lists the earlier ones. */

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class Participants {
     static final String TIMEOUT_REMEDY = "\nIf it only needs more time, raise the limit with sim.timeout.";
 
-    /** The time for which workloads run if the test requests no faults. */
+    /** The time for which workloads and histories run if the test requests no faults. */
     private static final Duration LOAD_WITHOUT_FAULTS = Duration.ofSeconds(10);
 
     /** Every process has its three standard streams open. */
@@ -248,27 +248,31 @@ final class Participants {
         BooleanSupplier isActive =
                 () -> !hasClients || hasWorkloads || !unfinished().isEmpty();
         window = faults == null ? null : sim.simulator.faults.openWindow(faults, starting, isActive);
-        if (hasWorkloads || (hasClients && clients.size() == starts.size())) {
+        HistoryHarness histories = sim.simulator.histories;
+        boolean hasHistory = histories.isDue();
+        if (hasWorkloads || hasHistory || (hasClients && clients.size() == starts.size())) {
             sim.simulator.schedule().restart(); // the servers' startup has used up the initial rate of holds
         }
         unstartedClients.clear();
         clientsAreRunning = true;
-        if (window != null) {
-            sim.simulator.histories.faultsBegin(window.endNanos() - sim.world().now());
-        }
+        histories.beginLoad(window == null ? LOAD_WITHOUT_FAULTS.toNanos() : window.endNanos() - sim.world().now());
         starts.forEach(Runnable::run);
         progress.endSetup();
         progress.enter(() -> Phase.of("clients"));
         if (hasWorkloads) {
             workloads.start();
+        }
+        if (hasWorkloads || !histories.rounds.isEmpty()) {
             sim.simulator.schedule.dense().ifPresent(this::awaitDenseRounds);
         }
         if (window != null) {
             FaultWindow open = window;
             sim.simulator.meter.measureWindow(() -> runUnderFaults(open, isActive));
+            histories.endLoad();
             awaitReady();
-        } else if (hasWorkloads) {
-            sim.runFor(hasRaced ? Duration.ZERO : LOAD_WITHOUT_FAULTS);
+        } else if (hasWorkloads || hasHistory) {
+            sim.runFor(hasRaced && !hasHistory ? Duration.ZERO : LOAD_WITHOUT_FAULTS);
+            histories.endLoad();
             sim.simulator.schedule().calm();
         }
         if (hasWorkloads) {
@@ -303,6 +307,7 @@ final class Participants {
         Budget budget = sim.simulator.budget;
         workloads.awaitDenseRounds(
                 dense,
+                sim.simulator.histories.rounds,
                 (budget.events() - sim.world().steps()) / 4,
                 (budget.nanos() - sim.world().now()) / 4);
         // The last stall of a background thread can outlast all operations.

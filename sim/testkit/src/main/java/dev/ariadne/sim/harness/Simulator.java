@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.check.Gap;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
@@ -284,8 +285,11 @@ public final class Simulator {
         }
         lineScripts.unreached().forEach(alarms.remarks::note);
         HistoryLog history = HistoryLog.current();
-        if (history != null && checks.violation() != null) {
-            history.explainFailureAt(checks.violation().at());
+        if (history != null) {
+            history.gaps().forEach((text, isOpen) -> alarms.remarks.add(Gap.ofAllRuns("In all checked histories, " + text + ".", isOpen)));
+            if (checks.violation() != null) {
+                history.explainFailureAt(checks.violation().at());
+            }
         }
         close();
 
@@ -456,7 +460,7 @@ public final class Simulator {
 
     /** Returns whether the test could run densely. A rolling upgrade is a part of a test, but a run without faults omits it. */
     public boolean allowsDenseRuns() {
-        return participants.workloads.allowDenseRuns()
+        return hasWorkloads() && participants.workloads.allowDenseRuns() && histories.allowDenseRuns()
                 && faults.plan.faults().stream().noneMatch(FaultWindow::isDeploymentLine);
     }
 
@@ -493,8 +497,13 @@ public final class Simulator {
         reference.prepare();
     }
 
-    /** Returns whether the run has had a workload, whose checks may need the reference run. */
+    /** Returns whether the run has had a workload on machines, which can also be that of a history. */
     public boolean hasWorkloads() {
+        return participants.workloads.hasAny() || histories.hasMachineClients();
+    }
+
+    /** Returns whether the run has had a workload whose checks may need the reference run. */
+    public boolean mayNeedReference() {
         return participants.workloads.hasAny();
     }
 

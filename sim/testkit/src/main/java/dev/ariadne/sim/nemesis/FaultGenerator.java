@@ -36,7 +36,7 @@ final class FaultGenerator {
     void checkKinds() {
         checkArgument(
                 !faults.names().isEmpty() || (!faults.rollouts().isEmpty() && !faults.coversStartup()),
-                "Faults.of has no fault kinds. Name some, or call sim.run() without faults.");
+                "Faults.of has no fault kinds. Name some, or call run() without an argument.");
         checkArgument(
                 !scope.victims().isEmpty(),
                 "There is no running server to inject faults into. Add one with sim.server.");

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload;
 
+import dev.ariadne.sim.workload.load.ClientRounds;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.Streams;
@@ -166,26 +167,29 @@ public final class Workloads {
                 .map(run -> run.load().turns());
     }
 
-    /** Returns whether the run has had workloads, and all of them allow dense runs. */
+    /** Returns whether all workloads so far allow dense runs. */
     public boolean allowDenseRuns() {
-        return !all.isEmpty() && all.stream().allMatch(run -> run.workload.allowsDenseRuns);
+        return all.stream().allMatch(run -> run.workload.allowsDenseRuns);
     }
 
-    /** Waits until the loads have ended the rounds of a dense run, or have used the given events or simulated nanoseconds. */
-    public void awaitDenseRounds(DenseSchedule dense, long eventsMax, long nanosMax) {
+    /** Waits until the loads and the other clients have ended the rounds of a dense run, or have used the given events or simulated nanoseconds. */
+    public void awaitDenseRounds(DenseSchedule dense, List<ClientRounds> others, long eventsMax, long nanosMax) {
         World world = harness.world();
         long lastEvent = world.steps() + Math.min(eventsMax, DENSE_EVENTS_MAX);
         long end = world.now() + Math.min(nanosMax, DENSE_TIME_MAX.toNanos());
         BooleanSupplier isOver = () ->
-                loads.stream().noneMatch(Load::hasDenseRoundsLeft) || world.steps() >= lastEvent || world.now() >= end;
+                (loads.stream().noneMatch(Load::hasDenseRoundsLeft) && others.stream().noneMatch(ClientRounds::hasRoundsLeft)) || world.steps() >= lastEvent || world.now() >= end;
         boolean hasAdvanced = true;
         while (hasAdvanced && !isOver.getAsBoolean()) {
             int round = dense.round();
+            long waitStart = world.now();
             hasAdvanced =
-                    harness.poll(Recovery.ENDLESS.dividedBy(2), () -> dense.round() > round || isOver.getAsBoolean());
+                    harness.poll(Recovery.ENDLESS.dividedBy(2), () -> dense.round() > round || isOver.getAsBoolean())
+                    || others.stream().anyMatch(rounds -> rounds.latestStart() > waitStart);
         }
         harness.schedule().calm();
         dense.endRounds();
+        others.forEach(ClientRounds::end);
         pause("the other operations of its round ended");
     }
 

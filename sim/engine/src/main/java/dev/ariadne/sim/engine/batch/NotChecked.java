@@ -113,6 +113,7 @@ public final class NotChecked {
 
     private List<Gap> all() {
         List<Gap> all = new ArrayList<>(gaps.values());
+        all.removeIf(Gap::isClosed);
         if (hasMachines && runner.isUsersTest()) {
             Maps.filterKeys(thresholds, line -> counters.contains(line) && !reachedThresholds.contains(line))
                     .values()

@@ -56,7 +56,7 @@ final class EarlyReference {
 
     /** Completes the reference run after the warm-up run has ended. */
     void finish(Runnable whileWaiting) {
-        startIf(isLarge.and(Simulator::hasWorkloads));
+        startIf(isLarge.and(Simulator::mayNeedReference));
         try {
             while (thread != null && thread.isAlive()) {
                 thread.join(POLL.toMillis());

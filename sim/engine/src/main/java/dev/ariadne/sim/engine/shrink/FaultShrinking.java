@@ -1,5 +1,8 @@
 package dev.ariadne.sim.engine.shrink;
 
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.nemesis.Switches;
+import java.util.List;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
@@ -9,12 +12,27 @@ import dev.ariadne.sim.nemesis.Plan;
 
 /** Applies the shrinkers of faults in order, the cheapest first. */
 public final class FaultShrinking {
+    /**
+     * A history that needs a race loses an operation here only if the random switches happen to hit again. It gets this share of the budget, and
+     * leaves the rest to the {@link OperationShrinker}.
+     */
+    private static final int HISTORY_PERCENT = 35;
+
     private FaultShrinking() {}
 
     public static Shrunk shrink(Variants variants, Ended whole, int threads) {
         Runner runner = variants.runner;
         Ended start = VariationShrinker.shrink(variants.share(30), whole);
-        Shrunk shrunk = PlanShrinker.shrink(variants, start, threads);
+        Shrunk shrunk;
+        if (start.plan().listsOperations() && Simulator.of(start.sim()).hasMachines()) {
+            shrunk = PlanShrinker.shrink(variants.share(HISTORY_PERCENT), start, threads);
+            if (!shrunk.isMinimal() && needsOnlySwitches(variants, shrunk.run())) {
+                return shrunk;
+            }
+            shrunk = shrunk.isMinimal() ? shrunk : PlanShrinker.shrink(variants, shrunk.run(), threads);
+        } else {
+            shrunk = PlanShrinker.shrink(variants, start, threads);
+        }
         Ended first = shrunk.run();
         // The further shrinkers often remove nothing, so they must leave most of the budget to the later stages.
         if (runner.plans().allowExperiments() && Simulator.of(whole.sim()).hasMachines()) {
@@ -28,6 +46,12 @@ public final class FaultShrinking {
             shrunk = PlanShrinker.shrink(variants, shrunk.run(), threads).from(shrunk.source());
         }
         return shrunk.run().equals(start) ? shrunk : withFewerVariations(variants, shrunk);
+    }
+
+    private static boolean needsOnlySwitches(Variants variants, Ended run) {
+        return Switches.otherFaults(run.plan()).isEmpty()
+                && Simulator.of(run.sim()).schedule().scheduling() == Scheduling.RANDOM
+                && variants.failingLike(run, Switches.withOnly(run.plan(), List.of())) == null;
     }
 
     /** A run with fewer faults depends less on its timing. */

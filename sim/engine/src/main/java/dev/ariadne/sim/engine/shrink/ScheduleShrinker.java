@@ -52,7 +52,9 @@ public final class ScheduleShrinker {
         for (Plan plan : expansions) {
             Ended planned = variants.failingLike(failed, plan);
             if (planned != null) {
-                Shrunk shrunk = PlanShrinker.shrink(variants.share(REMOVAL_PERCENT), planned, 1);
+                Variants removal = variants.share(REMOVAL_PERCENT);
+                Ended start = plan.listsOperations() ? OperationShrinker.shrink(removal, planned) : planned;
+                Shrunk shrunk = PlanShrinker.shrink(removal, start, 1);
                 if (onlyMovesFaults(variants, shrunk.run())) {
                     return Optional.empty();
                 }
