@@ -1,4 +1,4 @@
-# The functions that the scripts speed, search-speed, services and linux-speed share.
+# The functions that the scripts speed, search-speed, message-speed, services and linux-speed share.
 # shellcheck disable=SC2034
 source "$(dirname "${BASH_SOURCE[0]}")/../tools.bash"
 export LC_NUMERIC=C

@@ -77,6 +77,7 @@ class DocumentedBlocksTest {
                     benchmarks.md | .ci/measure/availability | by hand
                     benchmarks.md | .ci/measure/services | by hand
                     benchmarks.md | .ci/measure/linux-speed | by hand
+                    benchmarks.md | .ci/measure/message-speed | by hand
                     benchmarks.md | .ci/checks/conformance | by hand
                     store-simulation.md | git apply | ExplainedBugsTest
                     linearizability.md | @SimTest | RecordedHistoryTest
