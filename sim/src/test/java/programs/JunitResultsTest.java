@@ -267,8 +267,8 @@ class JunitResultsTest {
         @Test
         @OnMachine(hangSeconds = 1)
         void spins() {
-            while (!isDone) {
-                // never waits
+            for (long i = 0; i >= 0 && !isDone; i++) {
+                // never waits, and never repeats its state
             }
         }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** Deadlocks or stalls in one of several ways. */
 final class Standstill {
-    private static int turns;
+    private static long turns;
 
     private Standstill() {}
 
@@ -38,7 +38,7 @@ final class Standstill {
 
     private static void turn() {
         while (turns >= 0) {
-            turns = (turns + 1) & 0xffff;
+            turns++;
         }
     }
 

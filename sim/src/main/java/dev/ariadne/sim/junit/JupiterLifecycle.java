@@ -124,7 +124,7 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
             if (!hasEnded) {
                 host.throwIfDeadlocked(atMost);
             }
-            sim.always(TestMachine.ENDS, hasEnded, () -> "not within " + atMost);
+            sim.always(TestMachine.ENDS, hasEnded, () -> host.describeTimeout(atMost));
         } finally {
             entries.addAll(jupiter.execution.entries);
             SpringTests.findMissingServer(type, Simulator.of(sim).checks().where())

@@ -11,6 +11,7 @@ import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.socket.HostNames;
+import dev.ariadne.sim.thread.LoopingThreads;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.EventKind;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -149,6 +151,14 @@ public final class Machines {
     /** Throws a {@code DeadlockError} if all threads of a machine's process wait for each other. */
     public void throwIfStuck(Machine machine) {
         lastProcesses().filter(process -> process.machine == machine).forEach(MachineProcess::throwIfStuck);
+    }
+
+    /** Returns the end of the message of a run that has not ended in time. It names the threads in long loops, and is empty if there are none. */
+    public String describeLoops() {
+        return lastProcesses()
+                .flatMap(process -> LoopingThreads.describe(process.threads).stream())
+                .map(text -> "; " + text)
+                .collect(Collectors.joining());
     }
 
     /** Ends the processes of all machines, and releases their threads. */

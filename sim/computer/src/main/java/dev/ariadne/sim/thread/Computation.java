@@ -35,6 +35,11 @@ final class Computation {
      */
     private static final long FLAG_SKIP_MAX_NANOS = 1_000_000_000;
 
+    /** The thread omits at most this many yields after a report of its loop, because it may leave that loop. */
+    private static final int OMITTED_YIELDS_MAX = 4_096;
+
+    final LoopWatch loops;
+
     private final SimThread thread;
     private final Threads threads;
     private final ClockPolling polling = new ClockPolling();
@@ -56,9 +61,15 @@ final class Computation {
     /** The iterations of flag loops since the thread last waited or polled. */
     private int flagIterations;
 
+    /** The yields since {@link #omitNextYields}, up to their limit. */
+    private int recentYields;
+
+    private int omittedYieldsLeft;
+
     Computation(SimThread thread, Threads threads) {
         this.thread = thread;
         this.threads = threads;
+        loops = new LoopWatch(thread, threads.relay.spinners);
     }
 
     /** Returns whether the thread is waiting only because its own computation takes time. */
@@ -78,6 +89,31 @@ final class Computation {
     /** Must be called whenever the thread gives up its turn. */
     void beforePause() {
         interruptPolls = 0;
+        if (!loops.isFutile()) {
+            threads.relay.spinners.disturb();
+        }
+    }
+
+    /** Must be called when the thread ends. */
+    void end() {
+        loops.reset();
+        threads.relay.spinners.disturb();
+    }
+
+    /** Returns whether a yield would only cost real time, because the thread is in a long busy wait and no other thread is ready. */
+    boolean omitsYield() {
+        recentYields = Math.min(recentYields + 1, OMITTED_YIELDS_MAX);
+        if (omittedYieldsLeft == 0 || threads.isAnyReady() || thread.isKilled()) {
+            return false;
+        }
+        omittedYieldsLeft--;
+        return true;
+    }
+
+    /** Expects the loop to yield as often before its next report as it has before this one. */
+    private void omitNextYields() {
+        omittedYieldsLeft = recentYields;
+        recentYields = 0;
     }
 
     /**
@@ -91,7 +127,11 @@ final class Computation {
             polling.reset();
             if (!staysBusy && nanos >= SHORT_WAIT_NANOS) {
                 busy.reset();
+                loops.reset();
+                omittedYieldsLeft = 0;
                 busyLoopAt = cpuNanos + BUSY_LOOP_NANOS;
+            } else if (staysBusy && loops.isFutile()) {
+                threads.relay.spinners.disturb(); // the thread may have left its loop
             }
         }
     }
@@ -99,6 +139,7 @@ final class Computation {
     /** See {@link BusyTime#polled}. */
     void polled() {
         busy.polled();
+        loops.polled();
         synchronizes();
     }
 
@@ -156,9 +197,50 @@ final class Computation {
         charge(busy.afterPoint());
     }
 
-    /** See {@link BusyTime#afterIterations}. */
-    void afterIterations(int count, long total) {
-        charge(busy.afterIterations(count, total));
+    /** See {@link LoopWatch#iterated}. */
+    boolean afterOpenIterations(long total, int method) {
+        int count = LoopHooks.OPEN_ITERATIONS;
+        boolean wantsLocals = loops.iterated(count, total, method, busy.isNearlyBusyWait(count, total));
+        if (skipsTime()) {
+            busy.skipped();
+        } else if (loops.makesProgress()) {
+            charge(busy.afterProgress(count));
+        } else {
+            if (!loops.isFutile() && busy.isLongWait(count, total)) {
+                omitNextYields();
+            }
+            charge(busy.afterIterations(count, total));
+        }
+        return wantsLocals;
+    }
+
+    /** A bounded loop is never charged as a busy wait, but it can be futile, for example as an iteration over a cyclic list. */
+    boolean afterBoundedIterations(long total, int method) {
+        boolean wantsLocals =
+                loops.iterated(LoopHooks.BOUNDED_ITERATIONS, total, ~method, /* isNearlyBusyWait= */ false);
+        var unused = skipsTime();
+        return wantsLocals;
+    }
+
+    /** Lets a futile loop skip time, and returns whether it has done so. */
+    private boolean skipsTime() {
+        if (loops.isInFutileLoop()) {
+            omitNextYields();
+        }
+        long nanos = loops.skipNanos();
+        // The state of the loop does not show a write that the thread has yet to see.
+        if (nanos == 0
+                || threads.frozenTime.isActive()
+                || (thread.memory != null && thread.memory.keepsMissingWrite())) {
+            return false;
+        }
+        checkBusyLoop();
+        long start = threads.host.now();
+        isComputing = true;
+        loops.skip(nanos);
+        isComputing = false;
+        useProcessor(Math.min(nanos, threads.host.now() - start));
+        return true;
     }
 
     void afterBatchOfIterations() {
@@ -175,6 +257,7 @@ final class Computation {
 
     void beforeClockReading() {
         busy.readClock();
+        loops.readsInput();
         synchronizes();
         long pause = polling.pauseNanos(cpuNanos);
         if (pause > 0) {
@@ -198,7 +281,7 @@ final class Computation {
         }
     }
 
-    private void computeFor(long nanos) {
+    private void checkBusyLoop() {
         if (cpuNanos >= busyLoopAt) {
             busyLoopAt = Long.MAX_VALUE;
             // A thread may spin while it waits for a stalled one.
@@ -206,6 +289,10 @@ final class Computation {
                 thread.spins("it has been spinning for 2 s without waiting.");
             }
         }
+    }
+
+    private void computeFor(long nanos) {
+        checkBusyLoop();
         isComputing = true;
         useProcessor(nanos);
         thread.waits.waitFor(nanos, false);

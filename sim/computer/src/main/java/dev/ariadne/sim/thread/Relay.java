@@ -21,6 +21,7 @@ public final class Relay {
     private final World world;
     private final Schedule schedule;
     private final Carriers carriers = new Carriers();
+    final FutileSpinners spinners = new FutileSpinners();
 
     /** The thread to which the driver handed the turn. The driver waits for this thread to return control. */
     private @Nullable SimThread first;
@@ -53,6 +54,7 @@ public final class Relay {
     public Relay(World world, Schedule schedule) {
         this.world = world;
         this.schedule = schedule;
+        world.beforeEveryRun(spinners::disturb);
     }
 
     public Schedule schedule() {

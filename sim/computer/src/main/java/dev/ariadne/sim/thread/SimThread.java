@@ -277,7 +277,9 @@ public final class SimThread extends ProcessGuest {
     @Override
     public void yieldNow() {
         callerPolled();
-        requeue();
+        if (!computation.omitsYield()) {
+            requeue();
+        }
     }
 
     /** Lets another ready thread go first. */
@@ -436,8 +438,23 @@ public final class SimThread extends ProcessGuest {
     }
 
     @Override
-    public void iterated(int count, long total) {
-        computation.afterIterations(count, total);
+    public boolean iterated(long total, int method) {
+        return computation.afterOpenIterations(total, method);
+    }
+
+    @Override
+    public boolean iteratedBounded(long total, int method) {
+        return computation.afterBoundedIterations(total, method);
+    }
+
+    @Override
+    public void loopHolds(int slot, long bits, @Nullable Object reference) {
+        computation.loops.holds(slot, bits, reference);
+    }
+
+    @Override
+    public void loopSampled(int jump, int slots) {
+        computation.loops.sampled(jump, slots);
     }
 
     @Override
@@ -558,6 +575,7 @@ public final class SimThread extends ProcessGuest {
         if (state != State.ENDED) {
             inside = true;
             state = State.ENDED;
+            computation.end();
             threads.ended(this);
             waits.wakeJoiners();
             if (!killed) {
@@ -709,11 +727,13 @@ public final class SimThread extends ProcessGuest {
     @Override
     public long draw() {
         threads.detail("draw", label);
+        computation.loops.readsInput();
         return draws.nextLong();
     }
 
     @Override
     public int drawHash(int kind) {
+        computation.loops.readsInput();
         int hash = threads.owner.drawHash(kind);
         if (threads.host.trace().tellsDetails()) {
             threads.detail("hash", label + " " + Integer.toHexString(kind) + " " + Integer.toHexString(hash));

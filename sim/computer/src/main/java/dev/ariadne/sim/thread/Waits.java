@@ -83,7 +83,7 @@ final class Waits {
         if (statistics != null) {
             statistics.begin(threads.host.now());
         }
-        Timeouts.Timeout timeout = thread.steps.beforeWait(nanos);
+        Timeouts.Timeout timeout = thread.computation.isComputing() ? null : thread.steps.beforeWait(nanos);
         Timer timer = nanos == Long.MAX_VALUE ? null : threads.host.after(Math.max(0, delay), this::timeOut);
         try {
             thread.pause();

@@ -40,6 +40,7 @@ public final class World {
 
     private final EventQueue queue = new EventQueue();
     private final List<Runnable> afterEveryEvent = new ArrayList<>();
+    private final List<Runnable> beforeEveryRun = new ArrayList<>();
 
     /** The time of the current event, or the deadline that was reached. It never decreases. */
     private long now;
@@ -231,6 +232,12 @@ public final class World {
         afterEveryEvent.add(check);
     }
 
+    /** Runs an action whenever the driver continues the simulation. */
+    @Internal
+    public void beforeEveryRun(Runnable action) {
+        beforeEveryRun.add(action);
+    }
+
     /** Runs all events up to and including a time. */
     public void runUntil(long time) {
         runUntil(() -> false, time, Long.MAX_VALUE);
@@ -255,6 +262,7 @@ public final class World {
 
     private Stop run(BooleanSupplier condition, long until, long maxSteps) {
         checkArgument(until >= now, "deadline %s lies before now, %s", until, now);
+        beforeEveryRun.forEach(Runnable::run);
         isOver = condition;
         verdict = null;
         deadline = until;

@@ -149,6 +149,11 @@ public final class TestMachine {
         sim.simulator.machines().throwIfStuck(machine);
     }
 
+    /** Explains that the test has not ended within its time. */
+    public String describeTimeout(Duration time) {
+        return "not within " + time + sim.simulator.machines().describeLoops();
+    }
+
     boolean isCaller() {
         return current().equals(Optional.of(this));
     }

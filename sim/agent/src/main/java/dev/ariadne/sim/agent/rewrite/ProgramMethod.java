@@ -50,7 +50,7 @@ final class ProgramMethod extends CallRewriter {
     /** The labels at the position of the next frame. */
     private final List<Label> here = new ArrayList<>();
 
-    private record Frame(List<Object> locals, List<Object> stack) {}
+    record Frame(List<Object> locals, List<Object> stack) {}
 
     /** Null if the method has no loop. */
     private final @Nullable LoopCounters counters;
@@ -97,9 +97,7 @@ final class ProgramMethod extends CallRewriter {
         points = new SwitchPoints(mv, context, method, descriptor, source);
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
-        counters = loops == null
-                ? null
-                : new LoopCounters(mv, loops, context.reportsLines().test(method + descriptor));
+        counters = loops == null ? null : new LoopCounters(mv, loops, context, method + descriptor);
     }
 
     /** The reports follow the switch point of their instruction, so that no other thread runs between a report and its instruction. */
@@ -248,6 +246,9 @@ final class ProgramMethod extends CallRewriter {
             entersMonitor = null;
         }
         points.atLine(line);
+        if (counters != null) {
+            counters.atLine(line);
+        }
         super.visitLineNumber(line, start);
     }
 
@@ -256,7 +257,18 @@ final class ProgramMethod extends CallRewriter {
         if (opcode == Opcodes.ALOAD) {
             points.loadsVariable(slot);
         }
+        if (counters != null) {
+            counters.uses(slot);
+        }
         super.visitVarInsn(opcode, slot);
+    }
+
+    @Override
+    public void visitIincInsn(int slot, int increment) {
+        if (counters != null) {
+            counters.uses(slot);
+        }
+        super.visitIincInsn(slot, increment);
     }
 
     @Override
@@ -301,7 +313,7 @@ final class ProgramMethod extends CallRewriter {
         points.endOfMethod();
         entries.forEach(this::enter);
         if (counters != null) {
-            counters.emitDetours(this::repeatFrame);
+            counters.emitDetours(frames::get, this::repeatFrame);
         }
         super.visitMaxs(stack, locals);
     }

@@ -298,14 +298,6 @@ public class ThreadHooks {
         }
     }
 
-    /** Called after every {@link LoopHooks#ITERATIONS} iterations of loops over an index or an iterator. */
-    public static void turns() {
-        Guest guest = Guest.current();
-        if (guest != null) {
-            guest.turns();
-        }
-    }
-
     // Interrupts. The guest stores the status, because the JVM's flag would prevent the real thread from parking.
 
     public static boolean isSimulated(Thread thread) {
