@@ -7,6 +7,7 @@ import com.google.common.base.Strings;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.live.Availability.Obstacle;
 import dev.ariadne.scenarios.live.DemoSample.Event.Kind;
 import dev.ariadne.scenarios.live.StaleReadHistory.Violation;
 import dev.ariadne.sim.nemesis.Plan;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -31,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -59,7 +62,7 @@ public final class Demo implements Closeable {
     private static final int EVENTS_MAX = 40;
     private static final int EVENT_CHARS_MAX = 400;
     private static final int PAST_MAX = 240;
-    private static final long START_NANOS_MAX = Duration.ofSeconds(60).toNanos();
+    private static final long START_NANOS_MAX = Duration.ofMinutes(5).toNanos();
 
     /** The value is everything after the single space that follows the key. */
     private static final Pattern PUT = Pattern.compile("\\s*put +(\\S+) +(\\S+)(?: (.*))?", Pattern.DOTALL);
@@ -80,7 +83,7 @@ public final class Demo implements Closeable {
     /** Runs the fault commands, which complete quickly. */
     private final ExecutorService faultExecutor = Executors.newSingleThreadExecutor(Demo::thread);
 
-    /** Runs membership changes, which may block until a majority is available again. */
+    /** Runs membership changes, which block if a fault removes their majority after they have begun. */
     private final ExecutorService membershipExecutor = Executors.newSingleThreadExecutor(Demo::thread);
 
     /** Describes the membership changes that have not ended yet, oldest first. */
@@ -158,10 +161,6 @@ public final class Demo implements Closeable {
         return List.copyOf(past);
     }
 
-    void unwatch(Consumer<DemoSample> watcher) {
-        watchers.remove(watcher);
-    }
-
     /**
      * Executes a command: {@code kill N|all}, {@code restart N|all}, {@code pause N}, {@code resume N}, {@code cut
      * N,…}, {@code heal}, {@code add}, {@code remove N}, {@code put N KEY VALUE}, {@code get N KEY},
@@ -173,25 +172,24 @@ public final class Demo implements Closeable {
     public String act(String line) throws InterruptedException {
         Matcher put = PUT.matcher(line);
         if (put.matches()) {
-            return put(put.group(1), put.group(2), Strings.nullToEmpty(put.group(3)));
+            return send(put(put.group(1), put.group(2), Strings.nullToEmpty(put.group(3))));
         }
         String[] words = line.strip().split(" +", -1);
         if (words[0].equals("put") || words[0].equals("get")) {
             checkArgument(
                     words[0].equals("get") && words.length == 3,
                     "a request must be 'put NODE KEY VALUE' or 'get NODE KEY'");
-            return get(words[1], words[2]);
+            return send(get(words[1], words[2]));
         }
         String argument = words.length > 1 ? words[1] : "";
         checkArgument(words.length <= 2, "'%s' has too many words; this command takes at most one argument", line);
         return switch (words[0]) {
-            case "add" -> changeMembers("adding a node", () -> "node " + nemesis.add() + " was added and is a voter");
+            case "add" -> add();
             case "remove" -> remove(node(argument));
             case "load" -> load(argument);
             case "stale" -> switchStaleReads(argument);
             case "tour" -> tour();
-            case "kill", "restart", "pause", "resume", "cut", "heal" ->
-                await(faultExecutor.submit(() -> fault(words[0], argument)), line);
+            case "kill", "restart", "pause", "resume", "cut", "heal" -> inject(words[0], argument);
             default ->
                 throw new IllegalArgumentException(
                         "'" + line
@@ -199,17 +197,25 @@ public final class Demo implements Closeable {
         };
     }
 
-    /** Sends the visitor's put through a node, and describes the request and the response. */
-    String put(String node, String key, String value) throws InterruptedException {
-        return publish(visitor.put(node(node), key, value));
+    /** Validates the visitor's put, without sending it. */
+    VisitorClient.Request put(String node, String key, String value) {
+        return visitor.put(node(node), key, value);
     }
 
     /** Like {@link #put}, for a get. */
-    String get(String node, String key) throws InterruptedException {
-        return publish(visitor.get(node(node), key));
+    VisitorClient.Request get(String node, String key) {
+        return visitor.get(node(node), key);
     }
 
-    private String publish(String exchange) {
+    /** Returns the faults that block a request. */
+    Optional<String> obstacle(VisitorClient.Request request) {
+        return availability().toUse(request.node()).map(Obstacle::text);
+    }
+
+    /** Sends a request even if faults block it, so that the visitor sees the node's real response. */
+    String send(VisitorClient.Request request) throws InterruptedException {
+        obstacle(request).ifPresent(text -> tell("the request to node " + request.node() + " is blocked: " + text));
+        String exchange = visitor.send(request);
         tell(Ascii.truncate(exchange.replace("\n", "  "), EVENT_CHARS_MAX, "…"));
         return exchange;
     }
@@ -218,15 +224,23 @@ public final class Demo implements Closeable {
         checkArgument(state.equals("on") || state.equals("off"), "the load must be 'on' or 'off', not '%s'", state);
         checkArgument(!touring.get(), "the tour needs the load; wait until the tour ends");
         clients.setPaused(state.equals("off"));
-        tell("load " + state);
+        mark("load " + state, "load " + state);
         return "load " + state;
+    }
+
+    private void resumeLoad() {
+        if (clients.isPaused()) {
+            clients.setPaused(false);
+            mark("load on", "load on");
+        }
     }
 
     private synchronized String switchStaleReads(String state) {
         checkArgument(state.equals("on") || state.equals("off"), "stale reads must be 'on' or 'off', not '%s'", state);
         stopStaleReads();
+        staleReads = null;
         if (state.equals("on")) {
-            clients.setPaused(false);
+            resumeLoad();
             var client = new StaleReadClient(cluster, clients, () -> System.nanoTime() - origin, this::report);
             staleReads = client;
             thread(client).start();
@@ -238,7 +252,6 @@ public final class Demo implements Closeable {
     private synchronized void stopStaleReads() {
         if (staleReads != null) {
             staleReads.stop();
-            staleReads = null;
         }
     }
 
@@ -257,13 +270,25 @@ public final class Demo implements Closeable {
                 .filter(Violation::isExpected);
     }
 
-    private String remove(int id) throws InterruptedException {
-        return changeMembers("removing node " + id, () -> {
-            nemesis.remove(id);
-            return "node " + id + " was removed";
+    private String add() throws InterruptedException {
+        return changeMembers("adding a node", () -> {
+            nemesis.checkAddition();
+            mark("adding node " + cluster.freeId(), "add " + cluster.freeId());
+            int id = nemesis.add();
+            return tell("node " + id + " was added and is a voter", Kind.NOTICE, id + " added");
         });
     }
 
+    private String remove(int id) throws InterruptedException {
+        return changeMembers("removing node " + id, () -> {
+            nemesis.checkRemoval(id);
+            mark("removing node " + id, "remove " + id);
+            nemesis.remove(id);
+            return tell("node " + id + " was removed", Kind.NOTICE, id + " removed");
+        });
+    }
+
+    /** Waits briefly for a change. If it takes longer, its result is published as a notice. */
     private String changeMembers(String what, Callable<String> change) throws InterruptedException {
         pendingChanges.add(what);
         Future<String> done = membershipExecutor.submit(() -> {
@@ -273,21 +298,43 @@ public final class Demo implements Closeable {
                 pendingChanges.remove(what);
             }
         });
-        return await(done, what);
+        try {
+            return done.get(REPLY_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException later) {
+            sampler.execute(() -> reportLateFailure(done, what));
+            return what + "…";
+        } catch (ExecutionException e) {
+            throw new IllegalArgumentException(reason(e), e);
+        }
+    }
+
+    private void reportLateFailure(Future<String> done, String what) {
+        if (!done.isDone()) {
+            var unused = sampler.schedule(() -> reportLateFailure(done, what), SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
+            return;
+        }
+        try {
+            done.get();
+        } catch (ExecutionException e) {
+            notice(what + " failed: " + reason(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static String reason(ExecutionException failure) {
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return Objects.requireNonNullElse(cause.getMessage(), "internal error: " + cause);
     }
 
     /** The tour stops one node at a time, so every other fault could cost the quorum. */
     private void checkHealthy() {
-        List<Integer> members = cluster.members();
-        checkArgument(members.size() >= 3, "the tour needs at least three nodes; add a node first");
+        checkArgument(cluster.members().size() >= 3, "the tour needs at least three nodes; add a node first");
         checkArgument(
                 pendingChanges.isEmpty(), "the tour cannot start during a change of the members; wait until it ends");
-        for (int id : members) {
-            checkArgument(cluster.isAlive(id), "the tour needs all nodes, but node %s is down; restart it first", id);
-            checkArgument(
-                    !cluster.isPaused(id), "the tour needs all nodes, but node %s is paused; resume it first", id);
-        }
-        checkArgument(cuts().isEmpty(), "the tour needs all nodes, but some are cut off; heal the network first");
+        availability().toUseAllVoters().ifPresent(obstacle -> {
+            throw new IllegalArgumentException("the tour needs all nodes, but " + obstacle.text() + " first");
+        });
     }
 
     private String tour() {
@@ -295,9 +342,9 @@ public final class Demo implements Closeable {
             checkHealthy();
         }
         checkArgument(touring.compareAndSet(false, true), "the tour is already running");
-        clients.setPaused(false);
+        resumeLoad();
         Thread guide = thread(() -> {
-            isTourComplete = new Tour(this).run();
+            isTourComplete = new Tour(this, unused -> rest(Tour.READING_MILLIS)).run();
             touring.set(false);
         });
         guide.start();
@@ -322,6 +369,17 @@ public final class Demo implements Closeable {
         closed.await();
     }
 
+    /** Injects or heals a fault, and describes the result. */
+    String inject(String verb, String argument) throws InterruptedException {
+        try {
+            return faultExecutor.submit(() -> fault(verb, argument)).get();
+        } catch (ExecutionException e) {
+            throw new IllegalArgumentException(reason(e), e);
+        } catch (RejectedExecutionException closing) {
+            throw new InterruptedException("the demo is closed");
+        }
+    }
+
     private String fault(String verb, String argument) throws IOException, InterruptedException {
         switch (verb) {
             case "kill" -> {
@@ -344,7 +402,7 @@ public final class Demo implements Closeable {
             case "heal" -> nemesis.healLinks();
             default -> throw new AssertionError(verb);
         }
-        return inWords(verb, argument);
+        return tell(inWords(verb, argument), Kind.PLAIN, (verb.replace("cut", "cut off") + " " + argument).strip());
     }
 
     private static String inWords(String verb, String argument) {
@@ -359,40 +417,6 @@ public final class Demo implements Closeable {
             case "cut" -> targets + " cut off";
             default -> "the network is healed";
         };
-    }
-
-    /**
-     * Waits briefly for a command's result and publishes it as an event. If the command takes longer, its result is
-     * published when it arrives.
-     */
-    private String await(Future<String> done, String what) throws InterruptedException {
-        try {
-            String said = done.get(REPLY_MILLIS_MAX, TimeUnit.MILLISECONDS);
-            tell(said);
-            return said;
-        } catch (TimeoutException later) {
-            tell(what + "…");
-            sampler.execute(() -> tellLater(done, what));
-            return what + "…";
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause();
-            throw new IllegalArgumentException(cause == null ? e.toString() : cause.getMessage(), e);
-        }
-    }
-
-    private void tellLater(Future<String> done, String what) {
-        if (!done.isDone()) {
-            var unused = sampler.schedule(() -> tellLater(done, what), SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
-            return;
-        }
-        try {
-            notice(done.get());
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause();
-            notice(what + " failed: " + (cause == null ? e.toString() : cause.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private Set<Integer> nodes(String argument) {
@@ -410,33 +434,43 @@ public final class Demo implements Closeable {
     }
 
     void tell(String text) {
-        tell(text, Kind.PLAIN);
+        tell(text, Kind.PLAIN, "");
+    }
+
+    /** Publishes an event that can change the throughput, with its label for the chart. */
+    private void mark(String text, String label) {
+        tell(text, Kind.PLAIN, label);
     }
 
     /** Publishes an event that the user must not miss, because no response to a command reports it. */
     void notice(String text) {
-        tell(text, Kind.NOTICE);
+        tell(text, Kind.NOTICE, "");
     }
 
-    private void tell(String text, Kind kind) {
+    private String tell(String text, Kind kind, String label) {
         synchronized (events) {
-            events.add(new DemoSample.Event(++eventsSoFar, seconds(), text, kind));
+            events.add(new DemoSample.Event(++eventsSoFar, seconds(), text, kind, label));
             if (events.size() > EVENTS_MAX) {
                 events.remove(0);
             }
         }
+        return text;
     }
 
     /** Sets the caption, which is displayed prominently. An empty text clears it. */
     void caption(String text) {
         caption = text;
         if (!text.isEmpty()) {
-            tell(text, Kind.CAPTION);
+            tell(text, Kind.CAPTION, "");
         }
     }
 
     LiveCluster cluster() {
         return cluster;
+    }
+
+    Availability availability() {
+        return nemesis.availability();
     }
 
     Recovery recovery() {
@@ -451,7 +485,7 @@ public final class Demo implements Closeable {
         try {
             for (int id : nemesis.ended()) {
                 nemesis.foundDown(id);
-                notice("node " + id + " has exited");
+                tell("node " + id + " has exited", Kind.NOTICE, id + " exited");
             }
             DemoSample now = look();
             past.addLast(now);
@@ -466,7 +500,11 @@ public final class Demo implements Closeable {
 
     private DemoSample look() throws InterruptedException {
         Map<Integer, NodeStatus> statuses = cluster.statusesLeadersLast();
-        String quorumLoss = nemesis.quorumLoss();
+        Availability availability = availability();
+        String quorumLoss = availability
+                .toCommit()
+                .map(obstacle -> "Quorum lost: " + obstacle.cause() + ".")
+                .orElse("");
         if (quorumLoss.isEmpty() != hadQuorum) {
             hadQuorum = !hadQuorum;
             tell(hadQuorum ? "quorum restored" : quorumLoss);
@@ -476,7 +514,7 @@ public final class Demo implements Closeable {
         for (int id : cluster.members()) {
             NodeStatus status = statuses.get(id);
             String state = "up";
-            if (!cluster.isAlive(id)) {
+            if (availability.down().contains(id)) {
                 state = "down";
             } else if (cluster.isPaused(id)) {
                 state = "paused";
@@ -485,6 +523,7 @@ public final class Demo implements Closeable {
             }
             nodes.put(id, new DemoSample.Node(id, state, status));
         }
+        String changeDelay = nemesis.changeDelay().orElse("");
         List<DemoSample.Event> told;
         synchronized (events) {
             told = List.copyOf(events);
@@ -501,6 +540,7 @@ public final class Demo implements Closeable {
                 caption,
                 quorumLoss,
                 List.copyOf(pendingChanges),
+                changeDelay,
                 clients.isPaused(),
                 staleReads != null,
                 expectedViolation().orElse(null));
@@ -518,7 +558,7 @@ public final class Demo implements Closeable {
         NodeStatus.leader(statuses.values()).map(statuses::get).ifPresent(leader -> {
             if (leader.term() > leaderTerm) {
                 if (leaderTerm > 0) {
-                    tell("node " + leader.id() + " was elected in term " + leader.term());
+                    mark("node " + leader.id() + " was elected in term " + leader.term(), leader.id() + " elected");
                 }
                 leaderTerm = leader.term();
             }
@@ -530,9 +570,15 @@ public final class Demo implements Closeable {
         return history.tally().answer() != Answer.NOT_LINEARIZABLE;
     }
 
-    /** Returns the retained part of the clients' history. */
+    /**
+     * Returns the retained part of the clients' history, with the stale read that the demo currently shows. That read is
+     * omitted after an unexpected violation, which it could hide.
+     */
     public History history() {
-        return history.history();
+        Optional<Violation> stale = expectedViolation().filter(unused -> isLinearizable());
+        return stale.isEmpty()
+                ? history.history()
+                : history.historyWith(stale.get().history(), origin);
     }
 
     /** Returns the faults so far as a plan for the simulator. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param caption the tour's current caption, or empty if there is none
  * @param quorumLoss why there is no quorum, or empty if there is one
  * @param pendingChanges describes the membership changes that have not ended yet
+ * @param changeDelay why the first of those changes is waiting, or empty if that is unknown
  * @param expectedViolation the latest violation that stale reads have caused, which the tally does not include
  */
 record DemoSample(
@@ -37,6 +38,7 @@ record DemoSample(
         String caption,
         String quorumLoss,
         List<String> pendingChanges,
+        String changeDelay,
         boolean isLoadPaused,
         boolean hasStaleReads,
         @Nullable Violation expectedViolation) {
@@ -52,8 +54,9 @@ record DemoSample(
      * One line of the event log.
      *
      * @param number the sequence number, starting at 1
+     * @param label the short text for the throughput chart, or empty if the chart omits the event
      */
-    record Event(int number, double seconds, String text, Kind kind) {
+    record Event(int number, double seconds, String text, Kind kind, String label) {
         enum Kind {
             PLAIN,
             /** The page also shows the event at the edge of the window. */
@@ -110,6 +113,7 @@ record DemoSample(
         json.put("caption", caption);
         json.put("quorumLoss", quorumLoss);
         json.put("pendingChanges", pendingChanges);
+        json.put("changeDelay", changeDelay);
         json.put("isLoadPaused", isLoadPaused);
         json.put("hasStaleReads", hasStaleReads);
         json.put("contradiction", expectedViolation == null ? List.of() : contradiction(expectedViolation));
@@ -148,6 +152,8 @@ record DemoSample(
                 rounded(event.seconds()),
                 "text",
                 event.text(),
+                "label",
+                event.label(),
                 "isNotice",
                 event.kind() == Event.Kind.NOTICE);
     }
@@ -173,7 +179,9 @@ record DemoSample(
         return String.format(
                 Locale.ROOT,
                 "%s | %,.0f/s, p50 %.1f ms, p99 %.1f ms | %s",
-                quorumLoss.isEmpty() ? all : all + " | NO QUORUM",
+                all
+                        + (quorumLoss.isEmpty() ? "" : " | NO QUORUM")
+                        + (changeDelay.isEmpty() ? "" : " | the membership change is waiting: " + changeDelay),
                 meter.perSecond(),
                 meter.p50Millis(),
                 meter.p99Millis(),

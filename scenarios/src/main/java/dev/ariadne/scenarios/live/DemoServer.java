@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
+import com.google.common.primitives.Doubles;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.checker.history.History;
@@ -24,25 +26,26 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the web page of a {@link Demo} on loopback: the page itself, a stream of samples (server-sent events), and
- * endpoints for commands and for the form. Rejects cross-origin requests, so that other pages in the same browser cannot kill nodes.
+ * Serves the web page of a {@link Demo} on loopback: the page itself, the samples, and endpoints for commands and for the
+ * form. Rejects every request that a page of another origin causes, so that it can neither read data nor kill nodes.
+ *
+ * <p>A browser opens at most six connections to one server for all its tabs. The page therefore polls for samples, instead of
+ * holding a connection for a stream.
  */
 public final class DemoServer implements Closeable {
-    /** Limits the open pages and other concurrent requests, each of which occupies a thread. */
+    /** Limits the concurrent requests, each of which occupies a thread. */
     private static final int THREADS_MAX = 64;
 
     /** Fits a form with the longest key and value, even if every byte is percent-encoded. */
     private static final int BODY_BYTES_MAX = 4 * KvOperation.VALUE_BYTES_MAX;
 
-    private static final int SAMPLES_MAX = 16;
     private static final long CHECKER_STEPS_MAX = 5_000_000;
 
     private final Demo demo;
@@ -64,10 +67,16 @@ public final class DemoServer implements Closeable {
         }
         server.setExecutor(threads);
         server.createContext("/", exchange -> {
-            try (exchange) {
+            try {
                 answer(exchange);
+            } catch (IllegalArgumentException e) {
+                send(exchange, 409, "text/plain", String.valueOf(e.getMessage()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             } catch (RuntimeException bug) {
                 send(exchange, 500, "text/plain", "internal error: " + bug);
+            } finally {
+                exchange.close();
             }
         });
         server.start();
@@ -88,35 +97,60 @@ public final class DemoServer implements Closeable {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void answer(HttpExchange exchange) throws IOException, InterruptedException {
         if (!isOurs(exchange)) {
-            send(exchange, 403, "text/plain", "requests are accepted only from the page at " + url());
+            send(
+                    exchange,
+                    403,
+                    "text/plain",
+                    "requests from other pages are rejected; enter " + url() + " in the address bar");
             return;
         }
-        String path = exchange.getRequestURI().getPath();
-        String asked = exchange.getRequestMethod() + " " + path;
-        switch (asked) {
+        String body = new String(exchange.getRequestBody().readNBytes(BODY_BYTES_MAX), UTF_8);
+        if (exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()) > 0) {
+            send(exchange, 413, "text/plain", VisitorClient.TOO_LONG);
+            return;
+        }
+        String route =
+                exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
+        switch (route) {
             case "GET /" -> send(exchange, 200, "text/html", page());
-            case "GET /samples" -> stream(exchange);
-            case "POST /act" -> act(exchange, demo::act);
+            case "GET /samples" ->
+                send(
+                        exchange,
+                        200,
+                        "application/json",
+                        samples(exchange.getRequestURI().getRawQuery()));
+            case "POST /act" -> send(exchange, 200, "text/plain", demo.act(body));
             case "POST /put" ->
-                act(exchange, form -> demo.put(field(form, "node"), field(form, "key"), field(form, "value")));
-            case "POST /get" -> act(exchange, form -> demo.get(field(form, "node"), field(form, "key")));
+                forward(exchange, demo.put(field(body, "node"), field(body, "key"), field(body, "value")));
+            case "POST /get" -> forward(exchange, demo.get(field(body, "node"), field(body, "key")));
             case "GET /history.edn" -> send(exchange, 200, "text/plain", JepsenWriter.print(demo.history()));
             case "GET /faults.plan" -> send(exchange, 200, "text/plain", PlanText.write(demo.plan()));
             case "GET /report" -> send(exchange, 200, "text/html", report(demo.history()));
-            case "GET /stale-report" -> reportStaleRead(exchange);
-            default -> send(exchange, 404, "text/plain", "there is no " + asked);
+            case "GET /stale-report" -> sendStaleRead(exchange, "text/html", DemoServer::report);
+            case "GET /stale-read.edn" -> sendStaleRead(exchange, "text/plain", JepsenWriter::print);
+            default -> send(exchange, 404, "text/plain", "there is no " + route);
         }
     }
 
-    /** Returns whether the request is addressed to this server, and has either the same origin or no origin. */
+    /**
+     * Returns whether the request is addressed to this server, and comes from its own page or from no page. A browser omits
+     * {@code Origin} for images, scripts, frames and links, but still sends {@code Sec-Fetch-Site}.
+     */
     private boolean isOurs(HttpExchange exchange) {
-        String host = exchange.getRequestHeaders().getFirst("Host");
-        @Nullable String origin = exchange.getRequestHeaders().getFirst("Origin");
+        Headers headers = exchange.getRequestHeaders();
+        String host = headers.getFirst("Host");
         boolean isHere = address().equals(host)
                 || address().replace("127.0.0.1", "localhost").equals(host);
-        return isHere && (origin == null || origin.equals("http://" + host));
+        return isHere
+                && hasOnly(headers, "Origin", List.of("http://" + host))
+                && hasOnly(headers, "Sec-Fetch-Site", List.of("same-origin", "none"));
+    }
+
+    private static boolean hasOnly(Headers headers, String name, List<String> allowed) {
+        List<String> values = headers.get(name);
+        return values == null || allowed.containsAll(values);
     }
 
     /** The page shares the code that renders logs with the page of a simulated run. */
@@ -141,17 +175,14 @@ public final class DemoServer implements Closeable {
                 .html();
     }
 
-    private void reportStaleRead(HttpExchange exchange) throws IOException {
+    private void sendStaleRead(HttpExchange exchange, String type, Function<History, String> format)
+            throws IOException {
         var violation = demo.expectedViolation();
         if (violation.isPresent()) {
-            send(exchange, 200, "text/html", report(violation.get().history()));
+            send(exchange, 200, type, format.apply(violation.get().history()));
         } else {
             send(exchange, 404, "text/plain", "no stale read has been found; turn on stale reads and cut off a node");
         }
-    }
-
-    private interface Action {
-        String perform(String body) throws InterruptedException;
     }
 
     /** Returns a field of a URL-encoded form. */
@@ -161,57 +192,45 @@ public final class DemoServer implements Closeable {
         return URLDecoder.decode(value, UTF_8);
     }
 
-    private static void act(HttpExchange exchange, Action action) throws IOException {
-        String body = new String(exchange.getRequestBody().readNBytes(BODY_BYTES_MAX), UTF_8);
-        if (exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()) > 0) {
-            send(exchange, 413, "text/plain", VisitorClient.TOO_LONG);
-            return;
-        }
-        try {
-            send(exchange, 200, "text/plain", action.perform(body));
-        } catch (IllegalArgumentException e) {
-            send(exchange, 409, "text/plain", String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Streams the past samples, then new ones until the client disconnects. A slow client misses some samples. */
-    private void stream(HttpExchange exchange) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");
+    /**
+     * Sends the headers before the node has responded. The page can then show at once which faults block the request, and can
+     * release the connection without losing the request.
+     */
+    private void forward(HttpExchange exchange, VisitorClient.Request request)
+            throws IOException, InterruptedException {
+        demo.obstacle(request).ifPresent(text -> exchange.getResponseHeaders().set("Obstacle", text));
+        setHeaders(exchange, "text/plain");
         exchange.sendResponseHeaders(200, 0);
-        BlockingQueue<DemoSample> samples = new ArrayBlockingQueue<>(SAMPLES_MAX);
-        List<DemoSample> past = demo.past();
-        Consumer<DemoSample> watcher = samples::offer;
-        demo.watch(watcher);
-        try (OutputStream out = exchange.getResponseBody()) {
-            for (DemoSample sample : past) {
-                write(out, sample);
-            }
-            while (true) {
-                write(out, samples.take());
-                out.flush();
-            }
-        } catch (IOException gone) {
-            return;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            demo.unwatch(watcher);
-        }
+        exchange.getResponseBody().flush();
+        exchange.getResponseBody().write(demo.send(request).getBytes(UTF_8));
     }
 
-    private static void write(OutputStream out, DemoSample sample) throws IOException {
-        out.write(("data: " + sample.json() + "\n\n").getBytes(UTF_8));
+    /** Returns the samples after the query's time. The newest one is always included, so that a page notices a new demo. */
+    private String samples(@Nullable String query) {
+        Double after = query == null ? Double.valueOf(-1) : Doubles.tryParse(field(query, "after"));
+        checkArgument(after != null, "'after' must be a number of seconds");
+        List<DemoSample> past = demo.past();
+        return past.stream()
+                .filter(sample -> sample.seconds() > after || sample.equals(past.get(past.size() - 1)))
+                .map(DemoSample::json)
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     private static void send(HttpExchange exchange, int status, String type, String body) throws IOException {
         byte[] bytes = body.getBytes(UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
-        exchange.getResponseHeaders().put("Cache-Control", List.of("no-store"));
+        setHeaders(exchange, type);
         exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);
+    }
+
+    /** The last three headers also keep other pages from embedding a response in a browser that sends no {@code Sec-Fetch-Site}. */
+    private static void setHeaders(HttpExchange exchange, String type) {
+        Headers headers = exchange.getResponseHeaders();
+        headers.set("Content-Type", type + "; charset=utf-8");
+        headers.set("Cache-Control", "no-store");
+        headers.set("X-Content-Type-Options", "nosniff");
+        headers.set("X-Frame-Options", "DENY");
+        headers.set("Cross-Origin-Resource-Policy", "same-origin");
     }
 
     @Override

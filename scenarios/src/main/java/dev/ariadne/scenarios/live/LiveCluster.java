@@ -250,12 +250,12 @@ public final class LiveCluster implements Closeable {
                 File.separatorChar == '/',
                 "Windows cannot pause a process; run the cluster in WSL or a Linux container");
         paused.add(id);
-        signal("-STOP", process(id));
+        signal("-STOP", pid(id));
     }
 
     /** Resumes a paused node. */
     void resume(int id) throws IOException, InterruptedException {
-        signal("-CONT", process(id));
+        signal("-CONT", pid(id));
         paused.remove(id);
     }
 
@@ -266,24 +266,29 @@ public final class LiveCluster implements Closeable {
     }
 
     /** Sends a signal with the {@code kill} command, because the JDK can only send signals that terminate a process. */
-    private static void signal(String signal, Process process) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", signal, Long.toString(process.pid()))
+    static void signal(String signal, long pid) throws IOException, InterruptedException {
+        new ProcessBuilder("kill", signal, Long.toString(pid))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start()
                 .waitFor();
     }
 
-    /** Reserves the lowest free ID for a member that will join with an empty disk. */
-    int join() throws IOException {
+    /** Returns the lowest ID that no member has. */
+    int freeId() {
         List<Integer> members = members();
-        for (int id = 1; id <= file.places().size(); id++) {
-            if (!members.contains(id)) {
-                join(id);
-                return id;
-            }
-        }
-        throw new IllegalArgumentException("the cluster already has the maximum of " + members.size() + " nodes");
+        return places().stream()
+                .filter(id -> !members.contains(id))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the cluster already has the maximum of " + members.size() + " nodes"));
+    }
+
+    /** Throws {@link IllegalArgumentException} unless the node is a member. */
+    void checkMember(int id) {
+        List<Integer> members = members();
+        checkArgument(
+                members.contains(id), "node %s is not a member; the cluster has %s", id, Availability.names(members));
     }
 
     /** Reserves the given free ID for a member that will join with an empty disk. */
@@ -298,7 +303,9 @@ public final class LiveCluster implements Closeable {
 
     /** Kills a node that is no longer a member, and frees its ID. */
     void leave(int id) throws IOException, InterruptedException {
-        kill(id);
+        if (isAlive(id)) {
+            kill(id);
+        }
         file = file.with(id, State.FREE, directory);
     }
 

@@ -10,12 +10,16 @@ import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.OnlineChecker;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,5 +212,46 @@ final class LiveHistory {
                 .flatMap(key -> key.operations.stream())
                 .sorted(Comparator.comparingInt(operation -> operation.invoked().event()))
                 .toList());
+    }
+
+    /**
+     * Returns {@link #history} together with a history of other keys and processes, interleaved by time.
+     *
+     * @param originNanos the value of {@link System#nanoTime} at which the times of the other history are 0
+     */
+    History historyWith(History other, long originNanos) {
+        List<Operation> all;
+        int firstUnused;
+        synchronized (this) {
+            all = new ArrayList<>(history().operations());
+            firstUnused = events;
+        }
+        for (Operation operation : other.operations()) {
+            all.add(moved(operation, moment -> new Moment(firstUnused + moment.event(), moment.nanos() + originNanos)));
+        }
+        List<Moment> moments = all.stream()
+                .flatMap(operation -> Stream.of(operation.invoked(), operation.completed()))
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparingLong(Moment::nanos).thenComparingInt(Moment::event))
+                .toList();
+        Map<Moment, Moment> renumbered = new HashMap<>();
+        moments.forEach(moment -> renumbered.put(moment, new Moment(renumbered.size(), moment.nanos())));
+        return new History(all.stream()
+                .map(operation -> moved(operation, moment -> Objects.requireNonNull(renumbered.get(moment))))
+                .sorted(Comparator.comparingInt(operation -> operation.invoked().event()))
+                .toList());
+    }
+
+    private static Operation moved(Operation operation, UnaryOperator<Moment> move) {
+        Moment completed = operation.completed();
+        return new Operation(
+                operation.process(),
+                operation.key(),
+                operation.function(),
+                operation.input(),
+                operation.outcome(),
+                operation.output(),
+                move.apply(operation.invoked()),
+                completed == null ? null : move.apply(completed));
     }
 }

@@ -2,8 +2,9 @@ package dev.ariadne.scenarios.live;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.Sets;
+import dev.ariadne.scenarios.live.Availability.Obstacle;
 import dev.ariadne.scenarios.live.ProxyLink.Quality;
-import dev.ariadne.scenarios.oracle.QuorumLoss;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Fault.Direction;
@@ -14,14 +15,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 
 /**
  * Injects faults into a real cluster, heals them, and records them in a {@link FaultLog}. Only one thread at a time may
- * inject or heal faults. Any thread may query the state.
+ * inject or heal faults, and one further thread may change the members. Any thread may query the state.
  */
 final class LiveNemesis {
     private static final String LINKS = "links";
@@ -33,9 +34,9 @@ final class LiveNemesis {
     private final Set<Integer> down = new ConcurrentSkipListSet<>();
 
     /** The nodes whose clocks run too fast or too slowly. */
-    private final Set<Integer> drifting = new TreeSet<>();
+    private final Set<Integer> drifting = new ConcurrentSkipListSet<>();
 
-    /** The arguments of the calls of {@link #cutOff} since the links were last healed. */
+    /** The sets of members that {@link #cutOff} has partitioned from all other nodes. Guarded by this. */
     private final List<Set<Integer>> cutOff = new ArrayList<>();
 
     private final LiveOperator operator;
@@ -46,7 +47,7 @@ final class LiveNemesis {
     LiveNemesis(LiveCluster cluster, FaultLog log) {
         this.cluster = cluster;
         this.log = log;
-        operator = new LiveOperator(cluster, log);
+        operator = new LiveOperator(cluster, log, this::availability);
     }
 
     /** Returns the members that have exited on their own, which is a failure. */
@@ -63,11 +64,34 @@ final class LiveNemesis {
         }
     }
 
+    /** Throws {@link IllegalArgumentException} if {@link #add} could not succeed now. */
+    void checkAddition() {
+        reject("no node can be added", availability().toUse(cluster.freeId()));
+    }
+
+    /** Throws {@link IllegalArgumentException} if {@link #remove} could not succeed now. */
+    void checkRemoval(int id) {
+        cluster.checkMember(id);
+        checkArgument(!operator.voters().equals(List.of(id)), "node %s is the last voter", id);
+        reject("node " + id + " cannot be removed", availability().toRemove(id));
+    }
+
+    private static void reject(String what, Optional<Obstacle> obstacle) {
+        if (obstacle.isPresent()) {
+            throw new IllegalArgumentException(what + ": " + obstacle.get().text() + " first");
+        }
+    }
+
     /** Adds a member with an empty disk, and returns its ID once it is a voter. */
     int add() throws IOException, InterruptedException {
+        checkAddition();
         changing = true;
         try {
-            return operator.add();
+            int id = cluster.freeId();
+            operator.reserve(id);
+            updatePartition();
+            operator.admit(id);
+            return id;
         } finally {
             changing = false;
         }
@@ -75,8 +99,7 @@ final class LiveNemesis {
 
     /** Removes a member, and waits until its process has exited. */
     void remove(int id) throws IOException, InterruptedException {
-        checkMember(id);
-        checkArgument(cluster.members().size() > 1, "node %s is the last member", id);
+        checkRemoval(id);
         changing = true;
         try {
             operator.remove(id);
@@ -86,9 +109,14 @@ final class LiveNemesis {
         }
     }
 
+    /** Returns why the membership change in progress is waiting, if that is known. */
+    Optional<String> changeDelay() {
+        return operator.delay();
+    }
+
     /** Replaces a member with an empty node under the same ID, and waits until that node is a voter. */
     void replace(int id) throws IOException, InterruptedException {
-        checkMember(id);
+        cluster.checkMember(id);
         changing = true;
         try {
             operator.replace(id);
@@ -98,14 +126,21 @@ final class LiveNemesis {
         }
     }
 
-    private void forget(int id) {
+    /** Ends the faults of a removed node, so that the next node with its ID inherits none. */
+    private synchronized void forget(int id) throws IOException, InterruptedException {
+        if (cluster.isAlive(id) && !cluster.members().contains(id)) {
+            cluster.kill(id); // the other thread has restarted the node during its removal
+        }
         down.remove(id);
         log.end("kill " + id);
         log.end("pause " + id);
+        healClock(id);
+        cutOff.replaceAll(side -> Set.copyOf(Sets.difference(side, Set.of(id))));
+        updatePartition();
     }
 
-    void kill(int id) throws InterruptedException {
-        checkMember(id);
+    synchronized void kill(int id) throws InterruptedException {
+        cluster.checkMember(id);
         checkArgument(cluster.isAlive(id), "node %s is down already", id);
         down.add(id);
         log.end("pause " + id);
@@ -113,32 +148,27 @@ final class LiveNemesis {
         cluster.kill(id);
     }
 
-    void restart(int id) throws IOException {
-        checkMember(id);
+    synchronized void restart(int id) throws IOException {
+        cluster.checkMember(id);
         checkArgument(!cluster.isAlive(id), "node %s is up", id);
         cluster.start(id);
         down.remove(id);
         log.end("kill " + id);
     }
 
-    void pause(int id) throws IOException, InterruptedException {
-        checkMember(id);
+    synchronized void pause(int id) throws IOException, InterruptedException {
+        cluster.checkMember(id);
         checkArgument(cluster.isAlive(id), "node %s is down", id);
         checkArgument(!cluster.isPaused(id), "node %s is paused already", id);
         log.begin("pause " + id, nanos -> new Fault.Pause(id, nanos));
         cluster.pause(id);
     }
 
-    void resume(int id) throws IOException, InterruptedException {
-        checkMember(id);
+    synchronized void resume(int id) throws IOException, InterruptedException {
+        cluster.checkMember(id);
         checkArgument(cluster.isPaused(id), "node %s is not paused", id);
         cluster.resume(id);
         log.end("pause " + id);
-    }
-
-    private void checkMember(int id) {
-        checkArgument(
-                cluster.members().contains(id), "node %s is not a member; the members are %s", id, cluster.members());
     }
 
     /** Like {@link #cutOff}, but first ends all other faults of the links. */
@@ -151,26 +181,39 @@ final class LiveNemesis {
      * Partitions these nodes from all others, including nodes that join later, until {@link #healLinks}. The links that
      * earlier calls have cut stay cut.
      */
-    void cutOff(Set<Integer> side) {
-        side.forEach(this::checkMember);
-        checkArgument(
-                !side.isEmpty() && !side.containsAll(cluster.members()),
-                "cannot cut off %s: both sides of a partition need at least one node",
-                side);
-        for (Direction direction : directions(cluster.places())) {
-            if (side.contains(direction.from()) != side.contains(direction.to())) {
-                wire(direction.from(), direction.to()).set(Quality.CUT);
-            }
-        }
+    synchronized void cutOff(Set<Integer> side) {
+        side.forEach(cluster::checkMember);
+        checkArgument(divides(side), "both sides of a partition need at least one node; cut off fewer nodes");
+        checkProxy();
         cutOff.add(Set.copyOf(side));
-        // Two nodes can still communicate if every call has named either both of them or neither.
+        updatePartition();
+    }
+
+    private boolean divides(Set<Integer> side) {
+        return !side.isEmpty() && !side.containsAll(cluster.members());
+    }
+
+    /** Makes the links and the log match {@link #cutOff}, after that list or the members have changed. */
+    private synchronized void updatePartition() {
+        if (cutOff.isEmpty()) {
+            return;
+        }
+        // A cut that no longer separates any members would be invisible, but would still isolate the next new node.
+        cutOff.removeIf(side -> !divides(side));
+        Availability now = availability();
+        for (Direction link : directions(cluster.places())) {
+            wire(link.from(), link.to()).set(now.areConnected(link.from(), link.to()) ? Quality.GOOD : Quality.CUT);
+        }
+        // Two nodes can still communicate if every set has either both of them or neither.
         Map<List<Boolean>, List<Integer>> sides = cluster.members().stream()
                 .collect(Collectors.groupingBy(
                         id -> cutOff.stream().map(each -> each.contains(id)).toList(),
                         LinkedHashMap::new,
                         Collectors.toList()));
         log.end(LINKS);
-        log.begin(LINKS, nanos -> new Fault.Partition(List.copyOf(sides.values()), nanos));
+        if (sides.size() > 1) {
+            log.begin(LINKS, nanos -> new Fault.Partition(List.copyOf(sides.values()), nanos));
+        }
     }
 
     /** Blocks the given directions until {@link #healLinks}. */
@@ -193,7 +236,7 @@ final class LiveNemesis {
     }
 
     /** Removes all partitions, delays and bandwidth limits. */
-    void healLinks() {
+    synchronized void healLinks() {
         FaultProxy proxy = cluster.proxy();
         if (proxy != null) {
             proxy.heal();
@@ -202,9 +245,19 @@ final class LiveNemesis {
         log.end(LINKS);
     }
 
-    /** Returns why the current faults leave no quorum, or an empty string if they leave one. */
-    String quorumLoss() {
-        return QuorumLoss.describe(operator.voters(), id -> cluster.isAlive(id) && !cluster.isPaused(id), this::isCut);
+    /** Returns the current kills, pauses and partitions. A new node that has not been started yet is not down. */
+    synchronized Availability availability() {
+        List<Integer> voters = operator.voters();
+        List<Integer> members = cluster.members();
+        return new Availability(
+                voters,
+                members.stream()
+                        .filter(id -> down.contains(id) || (voters.contains(id) && !cluster.isAlive(id)))
+                        .collect(Collectors.toSet()),
+                members.stream()
+                        .filter(id -> cluster.isPaused(id) && !down.contains(id))
+                        .collect(Collectors.toSet()),
+                List.copyOf(cutOff));
     }
 
     boolean isCut(int from, int to) {
@@ -213,9 +266,13 @@ final class LiveNemesis {
     }
 
     private ProxyLink wire(int from, int to) {
+        return checkProxy().wire(from, to);
+    }
+
+    private FaultProxy checkProxy() {
         FaultProxy proxy = cluster.proxy();
         checkArgument(proxy != null, "links cannot be cut: this computer has no loopback address other than 127.0.0.1");
-        return proxy.wire(from, to);
+        return proxy;
     }
 
     /** Returns all ordered pairs of distinct nodes. */
@@ -245,12 +302,11 @@ final class LiveNemesis {
         cluster.clockControl(id).skip(nanos);
     }
 
-    private void healClocks() throws IOException {
-        for (int id : drifting) {
+    private void healClock(int id) throws IOException {
+        if (drifting.remove(id)) {
             cluster.clockControl(id).drift(0);
             log.end(clock(id));
         }
-        drifting.clear();
     }
 
     private static String clock(int id) {
@@ -272,8 +328,8 @@ final class LiveNemesis {
     /** Heals all links and clock drift, resumes paused nodes, and restarts nodes that are down. */
     void healAll() throws IOException, InterruptedException {
         healLinks();
-        healClocks();
         for (int id : cluster.members()) {
+            healClock(id);
             if (cluster.isPaused(id)) {
                 resume(id);
             } else if (!cluster.isAlive(id)) {

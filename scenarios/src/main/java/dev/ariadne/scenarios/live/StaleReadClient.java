@@ -102,6 +102,7 @@ final class StaleReadClient implements Runnable {
             if (!rest()) {
                 return;
             }
+            lagging.retainAll(members());
             members().forEach(node -> read(node, key, history, writer));
         }
     }

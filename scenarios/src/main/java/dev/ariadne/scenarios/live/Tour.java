@@ -1,16 +1,39 @@
 package dev.ariadne.scenarios.live;
 
+import dev.ariadne.scenarios.live.Availability.Obstacle;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 
-/** A guided tour of the demo with captions. It kills the leader, partitions the leader, and kills all nodes at once. */
+/**
+ * A guided tour of the demo with captions. It kills the leader, partitions the leader, and kills all nodes at once. Each
+ * fault begins only when all nodes have recovered from the previous one.
+ */
 final class Tour {
-    private static final long LOOK_MILLIS = 6_000;
-    private static final long BACK_NANOS_MAX = Duration.ofSeconds(30).toNanos();
+    /** The time for reading a caption. No step relies on it. */
+    static final long READING_MILLIS = 6_000;
+
+    /** Only ends the wait for a broken cluster, so it must be long enough for a very slow computer. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /** Healthy nodes catch up within this number of polls, and a caption for so short a wait would only flicker. */
+    private static final int POLLS_WITHOUT_CAPTION = 3;
+
+    /** Gives the user time to read a caption. */
+    interface Reader {
+        void read(String caption) throws InterruptedException;
+    }
 
     private final Demo demo;
+    private final Reader reader;
 
-    Tour(Demo demo) {
+    Tour(Demo demo, Reader reader) {
         this.demo = demo;
+        this.reader = reader;
     }
 
     /** Runs the whole tour, which takes about a minute. Returns false if the tour ends early. */
@@ -37,68 +60,99 @@ final class Tour {
 
     private void show(String caption) throws InterruptedException {
         demo.caption(caption);
-        demo.rest(LOOK_MILLIS);
+        reader.read(caption);
     }
 
-    private int leader() throws InterruptedException {
-        for (int tries = 0; tries < 100; tries++) {
-            int leader = demo.cluster().leader().map(id -> (int) id.value()).orElse(0);
-            if (leader != 0) {
+    /** Waits before the next poll. Ends the tour if the user has blocked it with a fault, or if the wait has timed out. */
+    private void keepWaiting(long since, Optional<Obstacle> obstacle, String awaited) throws InterruptedException {
+        if (obstacle.isPresent()) {
+            throw new IllegalArgumentException(obstacle.get().text());
+        } else if (System.nanoTime() - since > TIMEOUT.toNanos()) {
+            throw new IllegalArgumentException("it has waited " + TIMEOUT.toSeconds() + " s for " + awaited);
+        }
+        demo.rest(POLL.toMillis());
+    }
+
+    /** Waits for a leader other than {@code former}, which may still claim to be the leader. 0 excludes no node. */
+    private int leaderAfter(int former) throws InterruptedException {
+        long begin = System.nanoTime();
+        while (true) {
+            int leader = demo.cluster().leader().map(id -> (int) id.value()).orElse(former);
+            if (leader != former) {
                 return leader;
             }
-            demo.rest(100);
+            keepWaiting(begin, demo.availability().toCommit(), "a leader");
         }
-        throw new IllegalArgumentException("the cluster has no leader");
+    }
+
+    /** Waits until every voter has applied an entry that was committed after this call began. */
+    private void awaitAllNodes() throws InterruptedException {
+        long begin = System.nanoTime();
+        long committed = demo.cluster().statuses().values().stream()
+                .mapToLong(NodeStatus::commit)
+                .max()
+                .orElse(0);
+        List<Integer> announced = List.of();
+        for (int polls = 0; ; polls++) {
+            Map<Integer, NodeStatus> statuses = demo.cluster().statuses();
+            Availability availability = demo.availability();
+            List<Integer> behind = availability.voters().stream()
+                    .filter(id -> !statuses.containsKey(id) || statuses.get(id).applied() <= committed)
+                    .toList();
+            Optional<Obstacle> obstacle = availability.toUseAllVoters();
+            if (behind.isEmpty() && obstacle.isEmpty()) {
+                return;
+            }
+            String awaited = Availability.names(behind) + " to catch up";
+            keepWaiting(begin, obstacle, awaited);
+            if (polls >= POLLS_WITHOUT_CAPTION && !behind.equals(announced)) {
+                announced = behind;
+                demo.caption("Waiting for " + awaited + "…");
+            }
+        }
     }
 
     /** Waits for the service to recover, and describes how long that took. */
-    private String back(long since) throws InterruptedException {
-        long nanos = demo.recovery()
-                .await(since, BACK_NANOS_MAX)
-                .orElseThrow(() -> new IllegalArgumentException("the service did not recover within 30 s"));
-        return "after " + Recovery.seconds(nanos);
+    private String awaitService() throws InterruptedException {
+        long begin = System.nanoTime();
+        while (true) {
+            OptionalLong nanos = demo.recovery().await(begin, POLL.toNanos());
+            if (nanos.isPresent()) {
+                return "after " + Recovery.seconds(nanos.getAsLong());
+            }
+            keepWaiting(begin, demo.availability().toCommit(), "the service to recover");
+        }
     }
 
     private void leaderKilled() throws InterruptedException {
-        int leader = leader();
+        awaitAllNodes();
+        int leader = leaderAfter(0);
         demo.caption("kill -9 of node " + leader + ", the leader. The followers time out, and one starts an election.");
-        demo.act("kill " + leader);
-        String back = back(System.nanoTime());
-        show("Node " + leader() + " is the new leader. The service was back " + back + ".");
-        demo.act("restart " + leader);
+        demo.inject("kill", Integer.toString(leader));
+        String back = awaitService();
+        show("Node " + leaderAfter(leader) + " is the new leader. The service was back " + back + ".");
+        demo.inject("restart", Integer.toString(leader));
         show("Node " + leader + " restarts, reads its log, and receives the entries that it missed.");
     }
 
     private void leaderCutOff() throws InterruptedException {
-        int leader = leader();
+        awaitAllNodes();
+        int leader = leaderAfter(0);
         demo.caption("Node " + leader + " is the leader and is cut off from the others. It has not noticed yet.");
-        demo.act("cut " + leader);
-        String back = back(System.nanoTime());
-        show("It cannot reach a majority and steps down. Node " + other(leader)
+        demo.inject("cut", Integer.toString(leader));
+        String back = awaitService();
+        show("It cannot reach a majority and steps down. Node " + leaderAfter(leader)
                 + " is the new leader, and the service was back " + back + ".");
-        demo.act("heal");
+        demo.inject("heal", "");
         show("The network is healed. Node " + leader + " receives the entries that it missed.");
     }
 
-    /** Returns the majority's new leader. The partitioned node may still claim to be the leader. */
-    private int other(int former) throws InterruptedException {
-        for (int tries = 0; tries < 100; tries++) {
-            int leader = leader();
-            if (leader != former) {
-                return leader;
-            }
-            demo.rest(100);
-        }
-        return former;
-    }
-
     private void allKilled() throws InterruptedException {
-        demo.caption("All nodes are killed at once, in the middle of their writes.");
-        demo.act("kill all");
-        demo.rest(LOOK_MILLIS / 2);
+        awaitAllNodes();
+        demo.inject("kill", "all");
+        show("All nodes are killed at once, in the middle of their writes.");
         demo.caption("All nodes restart. Every acknowledged write is on the disks of a majority.");
-        demo.act("restart all");
-        String back = back(System.nanoTime());
-        show("The service was back " + back + ", with all acknowledged writes.");
+        demo.inject("restart", "all");
+        show("The service was back " + awaitService() + ", with all acknowledged writes.");
     }
 }

@@ -62,6 +62,7 @@ final class Browser implements AutoCloseable {
                                 "--disable-gpu",
                                 "--disable-background-networking",
                                 "--disable-component-update",
+                                "--disable-popup-blocking",
                                 // Chromium would otherwise look up its maker's hosts at each start.
                                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
                                 "--disable-dev-shm-usage",
@@ -75,8 +76,7 @@ final class Browser implements AutoCloseable {
         profile = directory;
         try {
             socket = connect(awaitAnnouncement());
-            // The response follows the navigation, so no later command can reach the blank page.
-            command("Page.navigate", Map.of("url", url));
+            navigate(url);
         } catch (Exception | AssertionError e) {
             close();
             throw e;
@@ -127,6 +127,20 @@ final class Browser implements AutoCloseable {
 
     private static Map<?, ?> parse(String json) {
         return (Map<?, ?>) JsonParser.parseOne("DevTools", json);
+    }
+
+    /** Loads a page as the address bar does. The response follows the navigation, so no later command can reach the old page. */
+    void navigate(String url) throws Exception {
+        command("Page.navigate", Map.of("url", url));
+    }
+
+    /** Presses Enter in the focused element, with real key events. */
+    void pressEnter() throws Exception {
+        for (String type : List.of("keyDown", "keyUp")) {
+            command(
+                    "Input.dispatchKeyEvent",
+                    Map.of("type", type, "key", "Enter", "windowsVirtualKeyCode", 13, "text", "\r"));
+        }
     }
 
     /** Evaluates a JavaScript expression in the page. */

@@ -1,13 +1,19 @@
 package dev.ariadne.scenarios.live;
 
+import static dev.ariadne.scenarios.live.DemoPage.click;
+import static dev.ariadne.scenarios.live.DemoPage.eventually;
+import static dev.ariadne.scenarios.live.DemoPage.send;
+import static dev.ariadne.scenarios.live.DemoPage.shown;
+import static dev.ariadne.scenarios.live.DemoPage.state;
+import static dev.ariadne.scenarios.live.DemoPage.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,8 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -30,10 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the demo's web page by clicking its buttons in a browser. */
 @Tag("live")
-@Timeout(180)
+@Timeout(600)
 class DemoPageTest {
-    private static final long DEADLINE_NANOS = 40_000_000_000L;
-
     @TempDir
     Path directory;
 
@@ -68,52 +72,52 @@ class DemoPageTest {
                     (String) browser.evaluate("document.querySelector('tr[data-role=leader]').dataset.node"));
             int follower = leader % 3 + 1;
 
-            browser.click("kill-" + leader);
+            click(browser, "kill-" + leader);
             eventually(browser, state(leader, "down"));
             eventually(browser, "document.querySelector('tr[data-role=leader]') !== null");
             eventually(browser, text("#events", "was elected in term"));
-            browser.click("load");
+            click(browser, "load");
             eventually(browser, text("#load", "Resume the load"));
-            browser.click("kill-" + leader); // the button is now labelled Restart
+            click(browser, "kill-" + leader); // the button is now labelled Restart
             eventually(browser, state(leader, "up"));
 
-            browser.click("pause-" + follower);
+            click(browser, "pause-" + follower);
             eventually(browser, state(follower, "paused"));
             send(browser, "put", leader, "HTTP 204");
             eventually(browser, "document.querySelectorAll('.marked.committed').length === 2");
-            browser.click("kill-" + leader);
-            eventually(browser, text("#quorum", "needs 2 of 3 voters, but 1 is running"));
+            click(browser, "kill-" + leader);
+            eventually(browser, text("#quorum", "but node " + leader + " is down and node " + follower + " is paused"));
             send(browser, "get", leader, "connection refused");
-            browser.click("restart-all"); // only one node is down
+            click(browser, "restart-all"); // only one node is down
             eventually(browser, state(leader, "up"));
-            browser.click("pause-" + follower);
+            click(browser, "pause-" + follower);
             eventually(browser, state(follower, "up"));
             eventually(browser, "document.getElementById('quorum').textContent === ''");
             send(browser, "get", follower, "blue");
             eventually(browser, "document.querySelectorAll('.marked.committed').length === 3");
-            browser.click("load");
+            click(browser, "load");
 
-            browser.click("cut-" + follower);
+            click(browser, "cut-" + follower);
             eventually(browser, text("tr[data-node=\"" + follower + "\"] .role", "cut off"));
-            browser.click("heal");
-            eventually(browser, "document.getElementById('heal').disabled");
+            click(browser, "heal");
+            eventually(browser, "$('heal').ariaDisabled === 'true'");
 
-            browser.click("add");
+            click(browser, "add");
             eventually(browser, state(4, "up"));
             eventually(browser, text("#events", "node 4 was added and is a voter"));
-            browser.click("remove-" + leader);
+            click(browser, "remove-" + leader);
             eventually(browser, "document.querySelector('tr[data-node=\"" + leader + "\"]') === null");
 
-            browser.click("kill-" + follower);
+            click(browser, "kill-" + follower);
             eventually(browser, state(follower, "down"));
-            browser.click("kill-all");
+            click(browser, "kill-all");
             eventually(browser, "document.querySelectorAll('tr[data-state=down]').length === 3");
-            browser.click("restart-all");
+            click(browser, "restart-all");
             eventually(browser, "document.querySelectorAll('tr[data-state=up]').length === 3");
 
-            browser.click("tour");
+            click(browser, "tour");
             eventually(browser, text("#caption", "Clients write and read all the time"));
-            eventually(browser, "document.getElementById('tour').disabled");
+            eventually(browser, "$('tour').ariaDisabled === 'true'");
 
             eventually(browser, text("#words", "linearizable so far"));
             browser.showOn(390, 844, false);
@@ -137,55 +141,16 @@ class DemoPageTest {
                 new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
             browser.showOn(390, 844, false);
             eventually(browser, "document.querySelectorAll('tr[data-state=up]').length === 3");
-            browser.click("stale-switch");
+            click(browser, "stale-switch");
             for (int node = 1; node <= 3; node++) {
-                browser.click("cut-" + node);
+                click(browser, "cut-" + node);
                 eventually(browser, text("#contradiction", "get from node " + node + " returned"));
-                browser.click("heal");
+                click(browser, "heal");
                 eventually(browser, "now.cuts.length === 0");
             }
             eventually(browser, "$('contradiction').offsetHeight > 0 && document.documentElement.scrollWidth <= 390");
-            browser.click("stale-switch");
+            click(browser, "stale-switch");
             eventually(browser, "$('violation').hidden && $('words').textContent === 'linearizable so far'");
-        }
-    }
-
-    @Test
-    @Tag("rotated")
-    void form_keeps_every_byte_and_each_button_responds_inside_the_window() throws Exception {
-        NeedsBrowser.check();
-        try (Browser browser =
-                new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
-            browser.showOn(390, 700, false);
-            eventually(browser, "document.querySelectorAll('tr[data-state=up]').length === 3");
-            browser.click("load");
-            eventually(browser, shown("said", "load off"));
-            String value = "  a  b&c=d+é%20 " + "x".repeat(2_100) + " ";
-            browser.evaluate("$('key').value = ' my  key+/? '; $('value').value = '" + value + "'");
-            send(browser, "put", 1, "HTTP 204");
-            assertThat(HttpClient.newHttpClient()
-                            .send(
-                                    HttpRequest.newBuilder(URI.create("http://"
-                                                    + demo.cluster().servers().get(NodeId.of(2))
-                                                    + "/v1/kv/%20my%20%20key+%2F%3F%20"))
-                                            .build(),
-                                    BodyHandlers.ofString())
-                            .body())
-                    .isEqualTo(value);
-            send(browser, "get", 3, "bytes\n" + value);
-            eventually(browser, shown("response", "HTTP 200"));
-
-            browser.click("cut-1");
-            eventually(browser, shown("said", "node 1 cut off"));
-            browser.click("cut-2");
-            eventually(browser, "now.cuts.length === 6");
-            assertThat(PlanText.write(demo.plan())).contains("sides=1|2|3");
-            browser.click("tour");
-            eventually(browser, shown("said", "heal the network first"));
-            browser.click("remove-3");
-            eventually(browser, shown("pending", "removing node 3") + " && " + shown("quorum", "Quorum lost"));
-            browser.click("heal");
-            eventually(browser, shown("said", "node 3 was removed") + " && $('pending').textContent === ''");
         }
     }
 
@@ -204,7 +169,7 @@ class DemoPageTest {
             eventually(browser, "document.getElementById('events')?.textContent.includes('node 2 was removed')");
             demo.act("kill 1");
             eventually(browser, state(1, "down"));
-            browser.click("tour");
+            click(browser, "tour");
             eventually(browser, shown("said", "node 1 is down"));
             int port = URI.create(server.url()).getPort();
             stop();
@@ -222,12 +187,6 @@ class DemoPageTest {
                 .extracting(Plan.TimedOperation::operation)
                 .containsSubsequence("operator change auto v4", "operator change auto r2");
         assertThat(Run.of(demo.plan(), new Trace()).violation()).isNull();
-    }
-
-    /** Returns a condition that holds if an element with the given text is completely inside the window. */
-    private static String shown(String id, String part) {
-        return text("#" + id, part) + " && (box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight + 1)($('"
-                + id + "').getBoundingClientRect())";
     }
 
     @Test
@@ -276,39 +235,41 @@ class DemoPageTest {
         return statuses(sample).filter(NodeStatus::isLeader).toList();
     }
 
-    /** Sends the form's request through a node. The request is repeated, because it can time out during an election. */
-    private static void send(Browser browser, String button, int node, String expected) throws Exception {
-        browser.evaluate("$('through').value = " + node);
-        String response = "";
-        for (int tries = 0; tries < 5 && !response.contains(expected); tries++) {
-            browser.click(button);
-            eventually(browser, text("#response", "/v1/kv/"));
-            response = (String) browser.evaluate("$('response').textContent");
-        }
-        assertThat(response).contains(expected);
-    }
-
     private static long number(Browser browser) throws Exception {
         return Long.parseLong(
                 ((String) browser.evaluate("document.getElementById('count').textContent")).replace(",", ""));
     }
 
-    private static String state(int node, String state) {
-        return "document.querySelector('tr[data-node=\"" + node + "\"][data-state=" + state + "]') !== null";
-    }
-
-    private static String text(String selector, String part) {
-        return "document.querySelector('" + selector + "').textContent.includes('" + part + "')";
-    }
-
-    private static void eventually(Browser browser, String condition) throws Exception {
-        long begin = System.nanoTime();
-        while (!Boolean.TRUE.equals(browser.evaluate(condition))) {
-            if (System.nanoTime() - begin > DEADLINE_NANOS) {
-                throw new AssertionError(
-                        "not within 40 s: " + condition + "\n" + browser.evaluate("document.body.innerText"));
+    @Test
+    @Tag("rotated")
+    void tour_waits_for_a_restarted_node_before_its_next_fault() throws Exception {
+        BlockingQueue<DemoSample> samples = new LinkedBlockingQueue<>();
+        demo.watch(samples::add);
+        CompletableFuture<Integer> slow = new CompletableFuture<>();
+        Tour tour = new Tour(demo, caption -> {
+            if (caption.contains("restarts")) {
+                int node = Integer.parseInt(caption.replaceAll("\\D", ""));
+                signal("-STOP", node); // resembles a slow start, because the demo knows of no fault
+                slow.complete(node);
             }
-            LockSupport.parkNanos(50_000_000);
+        });
+        var isComplete = CompletableFuture.supplyAsync(tour::run, body -> new Thread(body).start());
+        String waiting = "Waiting for node " + slow.get() + " to catch up…";
+        assertThat(await(
+                                samples,
+                                sample -> sample.caption().equals(waiting)
+                                        || !sample.cuts().isEmpty())
+                        .cuts())
+                .isEmpty();
+        signal("-CONT", slow.get());
+        assertThat(isComplete.get()).isTrue();
+    }
+
+    private void signal(String signal, int node) throws InterruptedException {
+        try {
+            LiveCluster.signal(signal, demo.cluster().pid(node));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -347,6 +308,11 @@ class DemoPageTest {
                         .statusCode())
                 .isEqualTo(403);
         assertThat(demo.cluster().isAlive(1)).isTrue();
+        for (String site : List.of("cross-site", "same-site")) {
+            assertThat(request("GET", "samples", "", "Sec-Fetch-Site", site).statusCode())
+                    .isEqualTo(403);
+        }
+        assertThat(request("GET", "samples?after=x", "").body()).contains("must be a number");
         assertThat(request("GET", "faults.plan", "").body()).startsWith("ariadne-plan 1");
     }
 

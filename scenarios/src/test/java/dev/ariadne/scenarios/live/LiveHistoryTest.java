@@ -2,6 +2,8 @@ package dev.ariadne.scenarios.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.history.History;
+import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.model.Models;
@@ -30,6 +32,21 @@ class LiveHistoryTest {
         assertThat(history.tally()).isEqualTo(new LiveHistory.Tally(2, 1, 0, 0, Answer.LINEARIZABLE, 0));
         get(history, key, null);
         assertThat(history.tally().answer()).isEqualTo(Answer.NOT_LINEARIZABLE);
+    }
+
+    @Test
+    void another_history_is_interleaved_by_time() {
+        LiveHistory history = new LiveHistory(1, 1_000);
+        long origin = System.nanoTime();
+        put(history, history.key(0), "a");
+        long later = System.nanoTime() - origin + 1;
+        History other = new History(List.of(
+                new Operation(9, "x", "put", "b", Outcome.OK, null, new Moment(0, -2), new Moment(1, -1)),
+                new Operation(9, "x", "put", "c", Outcome.OK, null, new Moment(2, later), new Moment(3, later))));
+        assertThat(history.historyWith(other, origin).operations())
+                .map(operation ->
+                        operation.input() + " at " + operation.invoked().event())
+                .containsExactly("b at 0", "a at 2", "c at 4");
     }
 
     @Test
