@@ -128,7 +128,8 @@ class DemoControlsTest {
         click(browser, "add");
         eventually(browser, "now.nodes.length === 3");
         assertThat(browser.evaluate("now.cuts.length")).isEqualTo(0L);
-        eventually(browser, HEALTHY + " && " + text("#events", "node " + node + " was added and is a voter"));
+        eventually(browser, "now.pendingChanges.length === 0 && " + state(node, "up"));
+        assertThat(demo.availability().voters()).containsExactly(1, 2, 3);
     }
 
     @Test
