@@ -4,6 +4,8 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.FileUse;
+import dev.ariadne.kvstore.cli.FileUse.Role;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.live.Demo;
@@ -59,6 +61,7 @@ public class DemoCommand extends BaseCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "DIR",
             description = "Keep the nodes' data in this directory, and resume from it. Default: a temporary directory.")
+    @FileUse(Role.WRITES_FOLDER)
     private @Nullable Path data;
 
     @Option(
@@ -83,6 +86,7 @@ public class DemoCommand extends BaseCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "On exit, write history.edn and faults.plan to this directory, for 'check' and 'replay "
                     + "--plan'.")
+    @FileUse(Role.WRITES_FOLDER)
     private @Nullable Path export;
 
     @Override

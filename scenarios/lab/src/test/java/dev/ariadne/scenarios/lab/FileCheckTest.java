@@ -146,7 +146,7 @@ class FileCheckTest {
         assertThat(paths)
                 .as("arguments without @FileUse")
                 .filteredOn(argument -> ((AnnotatedElement) argument.userObject()).getAnnotation(FileUse.class) == null)
-                .allMatch(argument -> argument.command().name().equals("demo"));
+                .isEmpty();
     }
 
     @Test
