@@ -18,7 +18,8 @@ final class Client implements Booted {
 
     Client(Host host) {
         this.host = host;
-        request = (host.incarnation() - 1L) << 32; // request numbers must be unique across restarts
+        // A late response to an earlier boot must not match a request, even if that boot had another directory.
+        request = host.draws("request").nextLong() << 32;
     }
 
     CompletableFuture<Long> write(long value) {

@@ -23,6 +23,7 @@ record Message(long request, long version, long value) {
 
     @Override
     public String toString() {
-        return "request " + request + ": version " + version + ", value " + value;
+        int count = (int) request; // omits the random half
+        return "request " + count + ": version " + version + ", value " + value;
     }
 }

@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Stores the newest value that it has received on its disk, and responds with that value. */
+/**
+ * Stores the newest value that it has received on its disk, and responds with that value. A replica must keep its directory, because it would
+ * otherwise forget a value that it has acknowledged.
+ */
 final class Replica implements Booted {
     private record Letter(int peer, Message message) {}
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -26,6 +27,17 @@ record ExampleProject(String name) {
 
     /** Compiles the project with one text replaced, runs a test class, and returns its reports. */
     List<String> failures(String test, String text, String replacement, Path directory) throws Exception {
+        return failures(test, text, replacement, directory, Map.of());
+    }
+
+    /** Like {@link #failures}, but stops at the first failing seed and does not shrink it, which costs much less. */
+    List<String> firstFailure(String test, String text, String replacement, Path directory) throws Exception {
+        return failures(test, text, replacement, directory, Map.of("sim.shrink", "0", "sim.failures", "1"));
+    }
+
+    private List<String> failures(
+            String test, String text, String replacement, Path directory, Map<String, String> options)
+            throws Exception {
         List<String> arguments = new ArrayList<>(
                 List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", directory.toString()));
         StringBuilder all = new StringBuilder();
@@ -44,6 +56,7 @@ record ExampleProject(String name) {
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
                                     .selectors(selectClass(loader.loadClass(test)))
+                                    .configurationParameters(options)
                                     .build(),
                             listener);
             assertThat(listener.getSummary().getTestsStartedCount()).isPositive();

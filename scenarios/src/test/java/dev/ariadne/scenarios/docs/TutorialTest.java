@@ -69,6 +69,19 @@ class TutorialTest {
                 .containsExactly(expected);
     }
 
+    @Test
+    @Tag("live")
+    @Tag("rotated")
+    void a_new_client_passes_only_with_random_request_numbers() throws Exception {
+        String test = "tutorial.NewClientTest";
+        String random = "host.draws(\"request\").nextLong()";
+        assertThat(PROJECT.failures(test, random, random, directory)).isEmpty();
+        assertThat(PROJECT.firstFailure(test, random, "(host.incarnation() - 1L)", directory))
+                .singleElement()
+                .asString()
+                .contains("expected: <7> but was: <0>");
+    }
+
     private static String section() throws IOException {
         String page = Files.readString(PAGE);
         int start = page.indexOf("## A protocol of your own");
