@@ -4,18 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.host.Host;
 
-/** One message. Keys and values must not contain white space or the characters "=", "," and "/". */
+/** One message. The meanings of its number and its text depend on its kind. */
 public record Msg(Kind kind, long epoch, long number, String text) {
     public enum Kind {
         PING,
         CONFIG,
+        OPEN,
+        SESSION,
         SWAP,
         GET,
         RESULT,
         ENTRY,
         ACK,
         NEED,
-        SNAPSHOT
+        PIECE
     }
 
     void send(Host host, int to) {

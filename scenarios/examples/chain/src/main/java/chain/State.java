@@ -1,5 +1,8 @@
 package chain;
 
+import chain.Snapshot.Item;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 
 /** The registers, and the last write of each client. */
@@ -7,6 +10,11 @@ final class State {
     record Entry(long seq, int client, long request, String key, String value) {
         String text() {
             return seq + " " + client + " " + request + " " + key + " " + value;
+        }
+
+        /** Estimates the length of the text. */
+        int chars() {
+            return 20 + key.length() + value.length();
         }
 
         static Entry of(String text) {
@@ -31,26 +39,23 @@ final class State {
         values.put(entry.key, entry.value);
     }
 
-    String text() {
-        StringBuilder out = new StringBuilder().append(seq);
-        values.forEach((key, value) -> out.append(' ').append(key).append('=').append(value));
-        sessions.forEach(
-                (client, s) -> out.append(' ').append(client + "/" + s.request + "/" + s.seq + "/" + s.result));
-        return out.toString();
+    Snapshot snapshot() {
+        List<Item> items = new ArrayList<>(List.of(new Item("", "", "" + seq)));
+        values.forEach((key, value) -> items.add(new Item(key, "=", value)));
+        sessions.forEach((client, s) -> items.add(new Item(client + "/" + s.request + "/" + s.seq, "/", s.result)));
+        return new Snapshot(seq, items);
     }
 
-    static State of(String text) {
-        State state = new State();
-        for (String item : text.split(" ", -1)) {
-            String[] p = item.split("[=/]", -1);
+    /** Adds the items of one piece of a snapshot. */
+    void add(String items) {
+        for (String item : items.split(" ", -1)) {
+            String[] p = item.split(item.contains("=") ? "=" : "/", -1);
             switch (p.length) {
-                case 1 -> state.seq = Long.parseLong(p[0]);
-                case 2 -> state.values.put(p[0], p[1]);
+                case 1 -> seq = Long.parseLong(p[0]);
+                case 2 -> values.put(p[0], p[1]);
                 default ->
-                    state.sessions.put(
-                            Integer.parseInt(p[0]), new Session(Long.parseLong(p[1]), Long.parseLong(p[2]), p[3]));
+                    sessions.put(Integer.parseInt(p[0]), new Session(Long.parseLong(p[1]), Long.parseLong(p[2]), p[3]));
             }
         }
-        return state;
     }
 }

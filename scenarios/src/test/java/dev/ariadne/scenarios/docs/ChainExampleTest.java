@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.host.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +25,31 @@ class ChainExampleTest {
             throws Exception {
         String condition = "state.sessions.get(entry.client()).seq() == entry.seq()";
         assertThat(new ExampleProject("chain").failures("chain.ChainTest", condition, "true", directory))
-                .first()
+                .allSatisfy(report -> assertThat(report).containsPattern("\\s(1?\\d|20) operations: \\d+ succeeded"))
+                .anySatisfy(report -> assertThat(report).containsPattern("RESULT \\d+ \\d+ .*\\R.*RETURN swap"));
+    }
+
+    /** With this bug, a client in an empty directory repeats its request numbers, and gets the result of an earlier write. */
+    @Test
+    @Tag("live")
+    @Tag("rotated")
+    void its_test_finds_reused_request_numbers(@TempDir Path directory) throws Exception {
+        String session = "Long.parseLong(m.text()) << 32";
+        String reused = "(long) host.incarnation() << 32";
+        assertThat(new ExampleProject("chain").firstFailure("chain.ChainTest", session, reused, directory))
+                .anySatisfy(report -> assertThat(report).contains("not linearizable"));
+    }
+
+    /** With this bug, a member sends its whole state in one message. */
+    @Test
+    @Tag("live")
+    @Tag("rotated")
+    void its_test_finds_an_oversized_snapshot(@TempDir Path directory) throws Exception {
+        String pieces = "0 : Snapshot.PIECE_CHARS";
+        String whole = "Integer.MAX_VALUE : Integer.MAX_VALUE";
+        assertThat(new ExampleProject("chain").firstFailure("chain.LargeStateTest", pieces, whole, directory))
+                .singleElement()
                 .asString()
-                .containsPattern("\\s(1?\\d|20) operations: \\d+ succeeded")
-                .containsPattern("RESULT \\d+ \\d+ .*\\R.*RETURN swap");
+                .contains("at most " + Host.MESSAGE_BYTES_MAX + " bytes");
     }
 }
