@@ -1,6 +1,5 @@
 package dev.ariadne.checker.report;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -78,13 +78,14 @@ public final class SimulatorLink {
         List<Operation> shown = new ArrayList<>(finding.core().operations());
         shown.addAll(finding.related());
         if (shown.stream().allMatch(operation -> operation.input() == null)) {
-            // Two reads can contradict each other, and then the write of the first value may be what went wrong.
-            Operation read = shown.get(0);
-            report.parts.get(0).operations().stream()
-                    .filter(each -> each.invoked().event() < read.deadline())
-                    .filter(each -> each.input() != null && each.input().equals(read.output()))
-                    .reduce((earlier, later) -> later)
-                    .ifPresent(shown::add);
+            // Reads can contradict each other, and then the write of any of their values may be what went wrong.
+            for (Operation read : List.copyOf(shown)) {
+                report.parts.get(0).operations().stream()
+                        .filter(each -> each.invoked().event() < read.deadline())
+                        .filter(each -> each.input() != null && each.input().equals(read.output()))
+                        .reduce((earlier, later) -> later)
+                        .ifPresent(shown::add);
+            }
         }
         Set<Integer> invocations =
                 shown.stream().map(operation -> operation.invoked().event()).collect(Collectors.toSet());

@@ -25,8 +25,10 @@ class ChainExampleTest {
             throws Exception {
         String condition = "state.sessions.get(entry.client()).seq() == entry.seq()";
         assertThat(new ExampleProject("chain").failures("chain.ChainTest", condition, "true", directory))
-                .allSatisfy(report -> assertThat(report).containsPattern("\\s(1?\\d|20) operations: \\d+ succeeded"))
-                .anySatisfy(report -> assertThat(report).containsPattern("RESULT \\d+ \\d+ .*\\R.*RETURN swap"));
+                .first()
+                .asString()
+                .containsPattern("\\s(1?\\d|20) operations: \\d+ succeeded")
+                .containsPattern("RESULT \\d+ \\d+ .*\\R.*RETURN swap");
     }
 
     /** With this bug, a client in an empty directory repeats its request numbers, and gets the result of an earlier write. */
