@@ -30,8 +30,7 @@ final class Log {
         disk = host.disk();
         isNew = !disk.list().contains("log");
         if (!isNew) {
-            // A killed process can leave contents and a name that are visible but not durable, so recovery makes a
-            // copy.
+            // Recovery makes a copy, because a killed process can leave contents and a name that are not durable.
             try (DiskFile file = disk.open("log");
                     DiskFile copy = createTemporary()) {
                 long end = 0;
