@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,9 @@ public final class FileDisk implements Disk, Closeable {
     private final DirectoryLock lock;
     private final ExpectedFiles expected;
 
-    private final List<ChannelFile> openFiles = new ArrayList<>();
+    /** Without preallocation, one thread may close a file while another thread creates or opens a file. */
+    private final List<ChannelFile> openFiles = new CopyOnWriteArrayList<>();
+
     private long syncs;
 
     private final ByteBuffer zeros = ByteBuffer.allocateDirect(PAGE_BYTES);

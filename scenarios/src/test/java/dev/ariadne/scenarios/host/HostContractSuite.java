@@ -459,6 +459,27 @@ abstract class HostContractSuite {
         });
     }
 
+    @Test
+    void a_restarted_server_can_respond_as_soon_as_its_client_has_sent_again() throws Exception {
+        run(processes -> {
+            Peer server = new Peer(processes, 1);
+            Peer client = new Peer(processes, CLIENT);
+            client.send(1, "subscribe");
+            server.await(CLIENT + ":subscribe");
+            processes.stop(1);
+            Peer successor = new Peer(processes, 1);
+            client.onLoop(HostContractSuite::repeatRequest);
+            successor.await(CLIENT + ":request");
+            successor.send(CLIENT, "response");
+            client.await("1:response");
+        });
+    }
+
+    private static void repeatRequest(Host host) {
+        host.send(1, "request".getBytes(UTF_8), "request");
+        host.after(10 * MILLI, () -> repeatRequest(host));
+    }
+
     private static void repeatNews(Host host) {
         host.send(CLIENT, "news".getBytes(UTF_8), "news");
         host.after(10 * MILLI, () -> repeatNews(host));
@@ -583,6 +604,31 @@ abstract class HostContractSuite {
             file.close();
             callsOf(file).forEach(call -> assertThatIOException().isThrownBy(call));
         });
+    }
+
+    @Test
+    void the_loop_may_close_files_while_an_actor_creates_others() throws Exception {
+        run(processes -> {
+            List<DiskFile> files = new CopyOnWriteArrayList<>();
+            boot(processes, host -> {
+                host.disk().create("shared").close();
+                for (int count = 0; count < 500; count++) {
+                    files.add(host.disk().open("shared"));
+                }
+                IntStream.range(0, files.size())
+                        .boxed()
+                        .forEach(host.<Integer, DiskFile>startActor(
+                                "creator",
+                                (jobs, results) -> jobs.forEach(index -> {
+                                    results.accept(files.get(index));
+                                    events.add(catchThrowable(() ->
+                                            host.disk().create("f" + index).close()));
+                                }),
+                                file -> events.add(catchThrowable(file::close))));
+            });
+            processes.await(() -> events.size() == 2 * files.size());
+        });
+        assertThat(events).containsOnlyNulls();
     }
 
     @Test

@@ -108,6 +108,44 @@ class SimulatedHostTest extends HostContractSuite {
     }
 
     @Test
+    void a_restarted_server_misses_its_client_until_the_client_has_redialled() {
+        run(processes -> {
+            Peer server = new Peer(processes, 1);
+            Peer client = new Peer(processes, CLIENT);
+            client.send(1, "subscribe");
+            server.await(CLIENT + ":subscribe");
+            processes.stop(1);
+            Peer successor = new Peer(processes, 1);
+            successor.send(CLIENT, "early");
+            sim.runFor(Duration.ofSeconds(1));
+            successor.send(CLIENT, "late");
+            client.await("1:late");
+            assertThat(client.received).containsExactly("1:late");
+        });
+    }
+
+    @Test
+    void a_client_beyond_the_limit_is_rejected_until_another_client_ends() {
+        run(processes -> {
+            Peer server = new Peer(processes, 1);
+            for (int id = CLIENT; id < CLIENT + Host.CLIENTS_MAX; id++) {
+                new Peer(processes, id).send(1, "hello");
+            }
+            processes.await(() -> server.received.size() == Host.CLIENTS_MAX);
+            int id = CLIENT + Host.CLIENTS_MAX;
+            Peer extra = new Peer(processes, id);
+            extra.send(1, "rejected");
+            server.send(id, "rejected");
+            sim.runFor(Duration.ofSeconds(1));
+            assertThat(server.received).hasSize(Host.CLIENTS_MAX);
+            assertThat(extra.received).isEmpty();
+            processes.stop(CLIENT);
+            extra.send(1, "accepted");
+            server.await(id + ":accepted");
+        });
+    }
+
+    @Test
     void ordered_messages_reach_a_peer_after_the_sender_has_lost_its_disk() {
         List<Integer> received = new ArrayList<>();
         run(processes -> {

@@ -19,6 +19,9 @@ public interface Host {
     /** The bound of the messages that wait for one destination, and of the jobs that wait for the actors of a process, 16 MiB each. */
     int BACKLOG_BYTES_MAX = 16 << 20;
 
+    /** The maximum number of clients that are connected to one process at a time. */
+    int CLIENTS_MAX = 4096;
+
     /** Returns the ID of the process, to which other processes send their messages. */
     int id();
 
@@ -52,6 +55,11 @@ public interface Host {
      *   <li>The backlogs for all clients together would exceed 40 MiB, and the backlog for this client would exceed 4 KiB.
      *   <li>The destination is a <em>client</em>, which is a process without an address, and its current incarnation has not sent a message to
      *       this process. Two clients never reach each other.
+     *   <li>The destination is a client that has sent messages only to earlier incarnations of this process, and has not reconnected yet. A client
+     *       reconnects when it sends again, and otherwise after up to about a second.
+     *   <li>The message is from or to a client whose server already has {@link #CLIENTS_MAX} other clients.
+     *   <li>The message is longer than 4 KiB, and has waited five seconds for the 40 MiB in which its destination receives such messages from all
+     *       senders. Only production has this limit; in a simulation, network faults cause such losses.
      * </ul>
      *
      * @param label names the kind of the message in traces

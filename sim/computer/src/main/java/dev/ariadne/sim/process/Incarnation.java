@@ -116,6 +116,7 @@ final class Incarnation implements ThreadedHost, Receiver {
                 supervisor.ended(this, failure);
             } else if (running != null) {
                 booted = running;
+                mailbox.cameUp();
                 supervisor.cameUp(this);
                 dispatch("started", running::started);
                 if (!paused) {

@@ -5,20 +5,29 @@ import dev.ariadne.host.SendBacklog;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayDeque;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Applies the rules of production to the messages of an event-driven program: the reachability of clients, and the bounds of the queues. A message
  * counts toward the {@link SendBacklog} of its link until it is lost or its receiver handles it, so a paused or busy receiver causes losses too.
  */
 final class Mailbox {
+    /** In production, a client that has lost a connection dials again at its next tick, which comes once a second. */
+    private static final long REDIAL_NANOS_MAX = 1_000_000_000;
+
     private final Incarnation incarnation;
     private final SimNetwork network;
     private final ActorBacklog jobs;
 
-    /** The processes to which this incarnation of a client has sent a message. */
-    private final Set<Integer> contacted = new TreeSet<>();
+    /** The processes to which this incarnation of a client has sent a message, each with the number of its incarnation then, or 0 if it was down. */
+    private final Map<Integer, Integer> contacted = new TreeMap<>();
+
+    /** The clients that this incarnation of a server has accepted. The entries of ended clients are removed when the limit is reached. */
+    private final Map<Integer, Incarnation> clients = new TreeMap<>();
+
+    /** The simulated time at which the boot ended. */
+    private long upSince;
 
     /** The messages that have arrived, and that the program has not handled yet. */
     private final ArrayDeque<Message> unhandled = new ArrayDeque<>();
@@ -34,11 +43,15 @@ final class Mailbox {
         network = incarnation.supervisor.network;
     }
 
+    void cameUp() {
+        upSince = incarnation.world().now();
+    }
+
     void send(int to, byte[] message, String label) {
         int from = incarnation.id();
         SimProcess receiver = incarnation.supervisor.find(to);
         if (incarnation.process.isClient) {
-            contacted.add(to);
+            contacted.put(to, receiver == null || receiver.current == null ? 0 : receiver.current.starts());
         }
         if (receiver != null && receiver.isClient && to != from && !canReach(receiver)) {
             network.discard(EventKind.NOBODY, from, to, message, label, unreachable(from, to));
@@ -52,9 +65,30 @@ final class Mailbox {
     }
 
     private boolean canReach(SimProcess client) {
-        return !incarnation.process.isClient
-                && client.current != null
-                && client.current.mailbox.contacted.contains(incarnation.id());
+        Incarnation peer = client.current;
+        if (incarnation.process.isClient || peer == null) {
+            return false;
+        }
+        Integer contact = peer.mailbox.contacted.get(incarnation.id());
+        return contact != null && (contact == incarnation.starts() || hasRedialled(peer)) && accepts(peer);
+    }
+
+    /** Returns whether a client of an earlier incarnation of this server has connected again. */
+    private boolean hasRedialled(Incarnation client) {
+        long delay = incarnation.draws("redial of " + client.id()).nextLong(REDIAL_NANOS_MAX);
+        return client.equals(clients.get(client.id())) || incarnation.world().now() - upSince > delay;
+    }
+
+    /** Counts the client as connected, unless this server has too many other clients. */
+    private boolean accepts(Incarnation client) {
+        if (!clients.containsKey(client.id()) && clients.size() >= Host.CLIENTS_MAX) {
+            clients.values().removeIf(other -> !other.equals(other.process.current));
+            if (clients.size() >= Host.CLIENTS_MAX) {
+                return false;
+            }
+        }
+        clients.put(client.id(), client);
+        return true;
     }
 
     private boolean exceedsSharedBound(int client, int length) {
@@ -76,8 +110,13 @@ final class Mailbox {
     void receive(Booted program, int from, byte[] bytes) {
         int to = incarnation.id();
         String label = network.arrivingLabel();
-        if (incarnation.process.isClient && !contacted.contains(from)) { // it was sent to an earlier incarnation
+        if (incarnation.process.isClient && !contacted.containsKey(from)) { // it was sent to an earlier incarnation
             incarnation.trace().tell(incarnation.worldNow(), EventKind.NOBODY, from, to, label + unreachable(from, to));
+            return;
+        }
+        SimProcess sender = incarnation.supervisor.find(from);
+        if (sender != null && sender.isClient && from != to && sender.current != null && !accepts(sender.current)) {
+            incarnation.trace().tell(incarnation.worldNow(), EventKind.NOBODY, from, to, label + " (too many clients)");
             return;
         }
         Message message = new Message(from, label, network.backlog(from, to), bytes.length);

@@ -2,6 +2,7 @@ package dev.ariadne.host.runtime;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import dev.ariadne.host.Host;
 import dev.ariadne.host.SendBacklog;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Wire;
@@ -24,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p>After the constructor, only the event loop uses this class.
  */
 final class Transport implements Connection.Listener {
-    /** The limit of connected peers without an address. A busy one occupies about 50 KiB outside the shared spaces, and more with TLS. */
-    static final int CLIENTS_MAX = 4096;
-
     /** The limit of accepted connections without a greeting. A further one replaces the oldest, so idle sockets cannot lock out a real peer. */
     static final int UNGREETED_MAX = 256;
 
@@ -45,6 +43,8 @@ final class Transport implements Connection.Listener {
     private final Set<Connection> ungreeted = new LinkedHashSet<>();
     private final SharedSpace clientBacklogs = new SharedSpace();
     private final OwnMessages ownMessages = new OwnMessages();
+
+    /** The number of connected peers without an address. A busy one occupies about 50 KiB outside the shared spaces, and more with TLS. */
     private int clients;
 
     Transport(
@@ -113,7 +113,7 @@ final class Transport implements Connection.Listener {
     public @Nullable Outbox accepted(int peer, Connection connection) {
         boolean isClient = !links.containsKey(peer);
         if (isClient && !accepted.containsKey(peer)) {
-            if (clients >= CLIENTS_MAX) {
+            if (clients >= Host.CLIENTS_MAX) {
                 return null;
             }
             clients++;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Bytes;
 import dev.ariadne.host.Booted;
+import dev.ariadne.host.Host;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Wire;
 import io.netty.buffer.ByteBuf;
@@ -148,7 +149,7 @@ class TransportTest {
     @Test
     void claimed_ids_are_limited_and_do_not_lock_out_a_peer_with_an_address() {
         EmbeddedChannel first = connect(10);
-        for (int i = 1; i < Transport.CLIENTS_MAX; i++) {
+        for (int i = 1; i < Host.CLIENTS_MAX; i++) {
             assertThat(connect(10 + i).isOpen()).isTrue();
         }
         assertThat(connect(9).isOpen()).isFalse();
