@@ -36,14 +36,14 @@ class OwnCodeTest {
 
         @SimTest(seeds = 10)
         void undeclared(Sim sim) {
-            assertThat(Simulator.of(sim).schedule().isOwn(Files.class.getName()))
+            assertThat(Simulator.of(sim).schedule().isFocused(Files.class.getName()))
                     .isFalse();
             losesFile(sim);
         }
 
         @SimTest(seeds = 10, ownCode = "com.google.common.io")
         void declared(Sim sim) {
-            assertThat(Simulator.of(sim).schedule().isOwn(Files.class.getName()))
+            assertThat(Simulator.of(sim).schedule().isFocused(Files.class.getName()))
                     .isTrue();
             losesFile(sim);
         }

@@ -19,11 +19,15 @@ class SmallTestSearchTest {
     private static final Launches SAMPLES = new Launches(SmallTests.class);
 
     private static String outputOfPassing(String test, String... options) {
+        return outputOfPassing(SAMPLES, test, options);
+    }
+
+    static String outputOfPassing(Launches samples, String test, String... options) {
         PrintStream console = System.out;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            assertThat(SAMPLES.results(test, options))
+            assertThat(samples.results(test, options))
                     .singleElement()
                     .asString()
                     .startsWith("SUCCESSFUL");

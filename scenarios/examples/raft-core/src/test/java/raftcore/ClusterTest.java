@@ -72,6 +72,7 @@ class ClusterTest {
     }
 
     @SimTest(seeds = 1, hangSeconds = 300)
+    @SuppressWarnings("AddressSelection") // a machine has one address
     void requests_from_browsers_are_rejected(Sim sim) {
         sim.cluster("n", 1, HttpApi.class, ClusterTest::arguments).readyOnPort(8000);
         sim.awaitReady();

@@ -114,7 +114,7 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
         TestMachine host = new TestMachine(sim, TestClasses.defaultOrigin());
         properties.forEach(host.machine()::property);
         AtomicBoolean isOver = new AtomicBoolean();
-        classes.run(host.machine(), () -> {
+        classes.run(host.machine(), type, () -> {
             host.enter();
             jupiter.execute(sim);
             isOver.set(true);

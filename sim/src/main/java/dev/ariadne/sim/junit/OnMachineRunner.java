@@ -128,8 +128,13 @@ final class OnMachineRunner {
     }
 
     private Optional<ResultNode.Results> search() {
-        SerialSearch search =
-                new SerialSearch(runner, options, seeds, deadline.share(50).or(Deadline.afterCpuTime(SCHEDULES_MAX)));
+        Deadline half = deadline.share(50);
+        Deadline chosen = options.deadline();
+        SerialSearch search = new SerialSearch(
+                runner,
+                options,
+                seeds,
+                () -> half.or(options.hasDeadline() ? chosen : Deadline.afterCpuTime(SCHEDULES_MAX)));
         for (Optional<RunSpec> next = search.next(); next.isPresent(); next = search.next()) {
             RunResult result = runner.run(next.get());
             if (!search.isAdditional()) {
@@ -143,7 +148,7 @@ final class OnMachineRunner {
             }
             search.ended(result);
         }
-        search.addOmissionsTo(results.notChecked);
+        search.reportTo(results);
         return Optional.empty();
     }
 
@@ -182,7 +187,8 @@ final class OnMachineRunner {
                     .orElseThrow(() -> diagnose(result, mayShrink ? shrinkBudget : 0)
                             .followedBy(FindingLines.objections(results.findings))));
         } else if (!(result instanceof Skipped)) {
-            passed = execution.orElseThrow();
+            // A stall may have excused the failure of this run.
+            passed = passed != null && ended.stalls() > 0 ? passed : execution.orElseThrow();
             passedRuns++;
         }
         return Optional.empty();

@@ -21,7 +21,7 @@ public final class CodeSite {
         CALL,
         /** A call that queries an object which threads probably share, such as {@code AtomicBoolean.get}. */
         QUERY,
-        /** A step inside a class of the JDK that is not thread-safe. */
+        /** A step inside a method of the JDK. */
         INSIDE_CALL,
         AFTER_CALL,
         /** The first step of a thread that was started at this site. */
@@ -55,7 +55,11 @@ public final class CodeSite {
     private final StackTraceElement frame;
     private final Kind kind;
     private final String method;
+    private final boolean isAccess;
     private volatile String subject;
+
+    /** Caches {@link #onlyReads} for a call. */
+    private volatile @Nullable Boolean callsReader;
 
     private CodeSite(int index, String name, StackTraceElement frame, Kind kind, String subject, String method) {
         this.index = index;
@@ -64,6 +68,7 @@ public final class CodeSite {
         this.kind = kind;
         this.subject = subject;
         this.method = method;
+        isAccess = name.endsWith(ACCESS);
     }
 
     /** Returns the site with the given properties. A class that is rewritten again gets the same sites. */
@@ -108,16 +113,25 @@ public final class CodeSite {
 
     /** Returns whether this site is an access without a switch point. Only observed code has such sites, and only a plan or a search for data races can hold a thread there. */
     public boolean isAccess() {
-        return name.endsWith(ACCESS);
+        return isAccess;
     }
 
     /** Returns whether the instruction leaves its object unchanged. For a call, the name of the method decides. */
     public boolean onlyReads() {
         return switch (kind) {
             case READ, VOLATILE_READ, CONNECT -> true;
-            case CALL, QUERY -> READING_METHODS.matcher(method).matches();
+            case CALL, QUERY -> callsReader();
             default -> false;
         };
+    }
+
+    private boolean callsReader() {
+        Boolean known = callsReader;
+        if (known == null) {
+            known = READING_METHODS.matcher(method).matches();
+            callsReader = known;
+        }
+        return known;
     }
 
     public int index() {

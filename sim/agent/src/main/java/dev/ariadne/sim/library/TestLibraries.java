@@ -31,6 +31,22 @@ public final class TestLibraries {
             "org.apache.maven.surefire.",
             "org.gradle.");
 
+    /** The prefixes of further classes that wait on behalf of a test. The wait of any other library may be a timeout of the code under test. */
+    private static final List<String> WAITS = List.of(
+            "com.google.common.util.concurrent.Uninterruptibles",
+            "com.jayway.awaitility.",
+            "net.jodah.concurrentunit.",
+            "reactor.test.",
+            "io.reactivex.observers.",
+            "io.reactivex.rxjava3.observers.",
+            "kotlinx.coroutines.test.",
+            "io.mockk.",
+            "akka.testkit.",
+            "org.apache.pekko.testkit.",
+            "io.vertx.junit5.",
+            "okhttp3.mockwebserver.",
+            "org.springframework.test.");
+
     /** Test libraries, whose objects pass between the test engine, the test and its machines. */
     private static final String[] SHARED = {
         "org/junit/", "junit/", "org/hamcrest/", "org/opentest4j/", "org/assertj/", "org/mockito/", "net/jqwik/"
@@ -40,6 +56,18 @@ public final class TestLibraries {
     private static final String[] TESTNG_ADAPTERS = {"org/junit/support/testng/", "org/mockito/testng/"};
 
     private TestLibraries() {}
+
+    public static boolean waitsForTest(String className) {
+        return FRAMES.stream().anyMatch(className::startsWith) || WAITS.stream().anyMatch(className::startsWith);
+    }
+
+    /** Returns whether a class reads the clock on behalf of its caller. */
+    public static boolean measuresTime(String className) {
+        return className.startsWith("com.google.common.base.")
+                || className.endsWith(".StopWatch")
+                || className.startsWith("kotlin.time.")
+                || className.startsWith("org.junit.jupiter.api.Assert");
+    }
 
     /** @param type an internal name */
     public static boolean isShared(String type) {

@@ -15,7 +15,6 @@ import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -317,6 +316,9 @@ final class Initializers {
         state.running = null;
         state.runner = null;
         state.waiting.wakeAll();
+        if (thread != null) {
+            thread.endInitializer();
+        }
         RaceHooks.report(RaceHooks.Event.END_INITIALIZER, type);
         if (thrown == null) {
             state.fields.mark(copy.owner);

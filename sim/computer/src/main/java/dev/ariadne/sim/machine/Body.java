@@ -23,6 +23,11 @@ interface Body {
         return command().get(0);
     }
 
+    /** Returns a class from the folder of the test, or else the main class. */
+    default String testClass() {
+        return entryClass();
+    }
+
     /** Returns the value of {@code sun.java.command}. */
     default String launcherCommand() {
         return String.join(" ", command());
@@ -129,7 +134,8 @@ interface Body {
      *
      * @param callers see {@link AssertionCatalog#callers}
      */
-    record Code(Task task, ProgramSpace space, Object testCode, List<Member> callers) implements Body {
+    record Code(Task task, ProgramSpace space, Object testCode, String testClass, List<Member> callers)
+            implements Body {
         static Code of(Task task) {
             return of(task, task);
         }
@@ -137,7 +143,12 @@ interface Body {
         /** Runs a task with the classes of the test code that it wraps. */
         static Code of(Task task, Object testCode) {
             if (testCode.getClass().getClassLoader() instanceof ProgramSpace space) {
-                return new Code(task, space, testCode, AssertionCatalog.callers(space));
+                return new Code(
+                        task,
+                        space,
+                        testCode,
+                        testCode.getClass().getNestHost().getName(),
+                        AssertionCatalog.callers(space));
             }
             throw new IllegalStateException("only the code of a @SimTest can run on a machine, and "
                     + testCode.getClass().getName()

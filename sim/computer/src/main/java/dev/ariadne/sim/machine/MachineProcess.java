@@ -163,6 +163,11 @@ final class MachineProcess extends JdkState implements Booted {
     }
 
     @Override
+    public boolean isBesideEntryClass(String name) {
+        return userClasses.isBesideEntryClass(name);
+    }
+
+    @Override
     public Optional<byte[]> userClassFile(String className) {
         return userClasses.fileOf(className);
     }

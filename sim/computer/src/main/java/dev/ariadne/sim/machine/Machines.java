@@ -1,7 +1,6 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.agent.install.Agent;
-import dev.ariadne.sim.agent.install.ProgramClasses;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.ProgramSource;
@@ -99,9 +98,6 @@ public final class Machines {
      * @param classes finds the classes of its programs
      */
     public Machine add(String name, ClassLoader classes) {
-        if (relay.schedule().stepsInsideJdk()) {
-            ProgramClasses.addStepsInsideJdk();
-        }
         int id = nextId();
         names.add(id, name);
         world.trace().name(id, name);

@@ -119,8 +119,8 @@ public final class TestClasses implements AutoCloseable {
     }
 
     /** Runs a task on a machine. The task calls these classes, but its own class is not one of them. */
-    public void run(Machine machine, Task task) {
-        machine.run(new Body.Code(task, space, task, List.of()));
+    public void run(Machine machine, Class<?> test, Task task) {
+        machine.run(new Body.Code(task, space, task, test.getName(), List.of()));
     }
 
     /** Releases the classes. All machines must have ended. */

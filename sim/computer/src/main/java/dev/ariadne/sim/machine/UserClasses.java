@@ -39,7 +39,7 @@ final class UserClasses {
 
     boolean isBesideEntryClass(String name) {
         Optional<CodeLocation> location = locationOf(name);
-        return location.isPresent() && location.equals(locationOf(body.entryClass()));
+        return location.isPresent() && location.equals(locationOf(body.testClass()));
     }
 
     private Optional<CodeLocation> locationOf(String className) {

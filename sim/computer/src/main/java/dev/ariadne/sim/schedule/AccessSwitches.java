@@ -11,10 +11,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A stress test passes such sites millions of times, and a thread switch costs as much as a thousand passes. The chance of a preemption
  * therefore falls with the passes of the site, so that a site gets a number of preemptions that is logarithmic in its passes. Only the passes count
  * at which another thread is ready, and each test of a run counts from zero.
+ *
+ * <p>A large service has thousands of sites in its libraries, so those sites share one such count.
  */
 final class AccessSwitches {
     /** The chance at a site has halved after this many passes. A higher value finds rarer races, and makes every run slower. */
     private static final int HALVING_PASSES = 16;
+
+    private static final int LIBRARY_HALVING_PASSES = 64;
 
     /** The mean distance between two choices is at most this number of passes, so that a long test is also disturbed near its end. */
     private static final int DISTANCE_MAX = 4_096;
@@ -31,6 +35,8 @@ final class AccessSwitches {
     private final @Nullable Draws staleReads;
 
     private int round = 1;
+    private long libraryPasses;
+    private long quietLibraryPasses;
 
     AccessSwitches(World world) {
         draws = world.draws("schedule.accesses");
@@ -42,11 +48,15 @@ final class AccessSwitches {
     /** Raises the chances to their initial values, because the program is about to run new code. */
     void restart() {
         round++;
+        libraryPasses = 0;
+        quietLibraryPasses = 0;
     }
 
     /** Returns whether the seed chooses a hold or a preemption at this pass. Most passes only count down, which needs no random number. */
     boolean isChoice(Site site, boolean isContested) {
-        if (!isContested) {
+        if (!site.isOwn) {
+            return isContested && quietLibraryPasses-- <= 0 && beginQuietLibraryPasses();
+        } else if (!isContested) {
             return site.passes <= UNCONTESTED_PASSES;
         } else if (site.round != round) {
             site.round = round;
@@ -56,6 +66,12 @@ final class AccessSwitches {
         }
         site.quietPasses = draws.nextLong(1 + 2 * Math.min(DISTANCE_MAX, site.contestedPasses / HALVING_PASSES));
         site.contestedPasses += 1 + site.quietPasses;
+        return true;
+    }
+
+    private boolean beginQuietLibraryPasses() {
+        quietLibraryPasses = draws.nextLong(1 + 2 * Math.min(DISTANCE_MAX, libraryPasses / LIBRARY_HALVING_PASSES));
+        libraryPasses += 1 + quietLibraryPasses;
         return true;
     }
 

@@ -1,138 +1,158 @@
 package dev.ariadne.sim.schedule;
 
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
 import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.race.ObjectNumbers;
+import dev.ariadne.sim.schedule.Event.Promise;
 import dev.ariadne.sim.world.Mixer;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the switches that would turn a planned run into a different one. Each switch follows the run's last planned switch, so a search that adds them
  * one at a time reaches each set of switches once.
  *
- * <p>All holds have the same short duration. A held thread therefore continues when the other threads have blocked or have been held too, as in
- * delay-bounded scheduling (Emmi et al., POPL 2011). A hold is promising if another thread later makes a conflicting step.
+ * <p>Each hold is short, but longer than the previous one. The held threads therefore continue in turn when the others have blocked, as in
+ * delay-bounded scheduling (Emmi et al., POPL 2011). A hold is promising if another thread later makes a {@linkplain Conflicts conflicting} step. That
+ * depends only on the accessed objects, so it makes no difference whether the code belongs to the user, to a library or to the JDK.
  */
 public final class Alternatives {
     /** This is long enough for fifty turns of other threads, and too short for a test's timeouts. */
-    private static final Duration HOLD = Duration.ofNanos(50_000);
+    public static final long HOLD_NANOS = 50_000;
 
-    /** Later steps are ignored, so that a long run costs little more than a short one. */
-    private static final int STEPS_MAX = 4_000;
+    /** Later events are ignored, so that a long run costs little more than a short one. */
+    private static final int EVENTS_MAX = 30_000;
 
     private static final int PASSES_MAX = 64;
+    private static final int LONGER_HOLDS_MAX = 4;
 
-    /** The search soon reaches the holds of fewer threads one at a time. */
-    private static final int GROUP_MIN = 3;
-
-    /** The holds of a group last one {@link #HOLD} longer for every this many threads, so that all of them can arrive. */
-    private static final int THREADS_PER_HOLD = 10;
-
-    /** The target of the calls on all locks, executors and futures, because each of them can block a call on another object. */
-    public static final Object BLOCKING = new Object();
+    /** The reason for a switch. */
+    public enum Kind {
+        /** A hold reverses two conflicting steps. */
+        RACE,
+        /** Like {@link #RACE}, but the other thread was blocked, and may be waiting for the held one. */
+        DISTANT_RACE,
+        /** The run has no conflict, but a hold can reveal one, for example by letting a pool take a task. */
+        CONTESTED,
+        /** The step uses a shared object without a conflict. It matters only if its site has a conflict in another run. */
+        SHARED,
+        GROUP,
+        /** A read is stale, or a wait ends spuriously. */
+        SURPRISE,
+        /** A thread stalls until a timer has fired; see {@link TimerRaces}. */
+        STALL,
+        /** The test's own thread stalls between two of its steps. */
+        STALL_BETWEEN_STEPS,
+        /** The test's own thread stalls inside the code under test. */
+        STALL_INSIDE_STEP
+    }
 
     /**
      * @param changes one switch, or the holds of a group of threads
-     * @param isRace whether the switch is a hold that reverses two conflicting steps
-     * @param repetition how often the thread had just passed the same site
+     * @param repetition how many similar switches precede this one, such as the earlier passes of a loop
+     * @param state is equal for two alternatives that make the same switch in the same state of the program
      */
-    public record Alternative(List<Switch> changes, boolean isRace, int repetition) {}
-
-    private static final class Step {
-        final Switch change;
-        final long thread;
-        final boolean writes;
-        final int repetition;
-        boolean isContested;
-        boolean isRace;
-
-        Step(Switch change, long thread, boolean writes, int repetition) {
-            this.change = change;
-            this.thread = thread;
-            this.writes = writes;
-            this.repetition = repetition;
+    public record Alternative(List<Switch> changes, Kind kind, int repetition, long state) {
+        Alternative(List<Switch> changes, Kind kind, int repetition) {
+            this(changes, kind, repetition, UNKNOWN_STATE);
         }
     }
 
-    private static final class Variable {
-        /** The steps that no later step has conflicted with. */
-        final List<Step> open = new ArrayList<>();
+    public static final long UNKNOWN_STATE = 0;
 
-        /** Hashes of the writes so far, and of the reads since the last write. */
-        long writes;
-
-        long reads;
-    }
+    public final TimerRaces timers = new TimerRaces();
 
     private final Schedule schedule;
     private final ObjectNumbers objects = new ObjectNumbers();
-    private final Map<Long, Variable> variables = new LinkedHashMap<>();
+    private final Conflicts conflicts = new Conflicts();
 
-    /** The steps since the last planned switch. */
-    private final List<Step> steps = new ArrayList<>();
+    /** The events and the other switches since the last planned switch. */
+    private final List<Event> events = new ArrayList<>();
 
+    private final List<Alternative> surprises = new ArrayList<>();
+
+    /** The numbers of the threads that are held, in the order of their holds. */
+    private final List<Integer> held = new ArrayList<>();
+
+    /** A hash of the sites that each thread has passed. */
+    private long progress;
+
+    private int holds;
     private int counted;
     private boolean hasSwitch;
-    private long signature;
+    private boolean hasOmittedEvent;
+
+    /** The latest event, and the number of its object. */
+    private @Nullable Event latest;
+
+    private int latestObject;
 
     Alternatives(Schedule schedule) {
         this.schedule = schedule;
     }
 
-    /** Counts a pass, and returns whether {@link #step} wants it. This method allocates nothing. */
-    public boolean admits(Site site, int thread) {
+    /**
+     * Counts a pass, and returns whether {@link #add} wants it. This method allocates nothing.
+     *
+     * @param isContested whether another thread is ready
+     */
+    public boolean admits(Site site, int thread, boolean isContested) {
         site.passesOfThread = site.latestThread == thread ? site.passesOfThread + 1 : 1;
         site.latestThread = thread;
-        return site.isOwn && site.passesOfThread <= PASSES_MAX && counted < STEPS_MAX;
+        boolean admits = site.passesOfThread <= PASSES_MAX && counted < EVENTS_MAX;
+        hasOmittedEvent |= !admits && (isContested || thread != TimerRaces.TEST_THREAD);
+        return admits;
+    }
+
+    /** Returns a positive number that identifies an object in this run. */
+    public int numberOf(Object object) {
+        return objects.of(object);
     }
 
     /**
      * Adds a pass at the moment of its effect.
      *
-     * @param target the accessed object, or null if it is unknown
-     * @param isContested whether another thread is ready
+     * @param object the number of the accessed object, or 0 if the pass accesses no variable or an unknown one
      * @param wasHeld whether the plan already holds the thread at this pass
      */
-    public void step(Site site, int thread, @Nullable Object target, int part, boolean isContested, boolean wasHeld) {
+    public void add(Event event, int object, boolean wasHeld) {
         counted++;
-        CodeSite code = site.code;
-        long nanos = Math.min(HOLD.toNanos(), schedule.longestHoldNanos());
-        Step step = new Step(
-                new Switch(site.machine, site.name, site.passes, nanos),
-                ((long) site.machine << Integer.SIZE) + thread,
-                !code.onlyReads() || BLOCKING.equals(target),
-                site.passesOfThread - 1);
-        // The first hold can reveal conflicts that this run lacks, for example by letting a pool take a task.
-        step.isContested = isContested && !hasSwitch;
-        // A constructor may have published its object. The reads of final fields are invisible, so any thread may
-        // conflict.
-        step.isRace = target == null && code.isAccess() && code.kind() == CodeSite.Kind.WRITE;
-        if (!wasHeld) {
-            steps.add(step);
+        CodeSite code = event.site.code;
+        if (latest != null
+                && event.isInsideJdk()
+                && !latest.isInsideJdk()
+                && object == latestObject
+                && latest.isOfSameThread(event)) {
+            event.place = latest;
+        } else if (!wasHeld) {
+            events.add(event);
         }
-        boolean isCallOfProgram = code.isAccess() && code.kind() == CodeSite.Kind.CALL && part != 0;
-        if (target != null && !isCallOfProgram && !code.releasesLock()) {
-            long key = ((long) objects.of(target) << Integer.SIZE) + part;
-            access(variables.computeIfAbsent(key, any -> new Variable()), step, site);
+        // The order of the holds decides which thread continues next.
+        if (wasHeld) {
+            held.remove(Integer.valueOf(event.thread));
+        }
+        event.state = Mixer.mix(conflicts.signature + progress + 31L * held.hashCode())
+                + Mixer.mix(event.site.key + event.thread);
+        progress += Mixer.mix(event.site.key ^ event.thread);
+        latest = event;
+        latestObject = object;
+        if (event.runnable != 0 && object == 0 && code.isAccess() && code.kind() == CodeSite.Kind.WRITE) {
+            // A constructor may have published its object. The reads of final fields are invisible, so any thread may
+            // conflict.
+            event.raise(event.site.isOwn ? Promise.RACE : Promise.CONTESTED);
+        } else if (event.runnable != 0 && !hasSwitch && (event.site.isOwn || !code.isAccess())) {
+            event.raise(Promise.CONTESTED);
+        }
+        if (object != 0) {
+            conflicts.add(event, object);
         }
     }
 
-    private void access(Variable variable, Step step, Site site) {
-        for (Step earlier : variable.open) {
-            earlier.isRace = earlier.thread != step.thread && (earlier.writes || step.writes);
-        }
-        variable.open.removeIf(earlier -> earlier.isRace);
-        variable.open.add(step);
-        long hash = Mixer.mix(site.key + Mixer.mix(step.thread) + variable.writes + (step.writes ? variable.reads : 0));
-        variable.reads = step.writes ? 0 : variable.reads + hash;
-        variable.writes = step.writes ? hash : variable.writes;
-        signature += hash;
+    /** Lets the latest event access a second object. */
+    public void addTarget(Event event, int object) {
+        conflicts.add(event, object);
     }
 
     /** Adds a read that could be stale. */
@@ -140,64 +160,74 @@ public final class Alternatives {
         offer(new Switch(site.machine, site.name, nth, Switch.STALE_READ), site.staleChoices++);
     }
 
-    /** Adds the wait that has just been counted. */
+    /** Adds the wait that has just been counted. Waits in libraries never end spuriously, because the user could not fix the resulting bugs. */
     public void waits(Site site) {
-        if (site.isOwn && schedule.permitsWakeUps()) {
+        if (site.isOwn && schedule.strategies.permitsWakeUps()) {
             offer(new Switch(site.machine, site.name, site.waits, Switch.WAKE_UP), site.waits - 1);
         }
     }
 
     private void offer(Switch change, long repetition) {
-        if (repetition < PASSES_MAX && counted++ < STEPS_MAX) {
-            Step step = new Step(change, 0, /* writes= */ false, (int) repetition);
-            step.isContested = true;
-            steps.add(step);
+        if (repetition < PASSES_MAX && counted++ < EVENTS_MAX) {
+            surprises.add(new Alternative(List.of(change), Kind.SURPRISE, (int) repetition));
         }
     }
 
-    /** Must be called at each planned switch. A hold shows in the order of the steps, so only another kind of switch has a site. */
+    /** Must be called at each planned hold. */
+    public void holds(int thread) {
+        held.add(thread);
+        holds++;
+        switched(null);
+    }
+
+    /** Must be called at each planned switch. A hold shows in the order of the events, so only another kind of switch has a site. */
     public void switched(@Nullable Site site) {
         hasSwitch = true;
-        steps.clear();
-        signature += site == null ? 0 : Mixer.mix(site.key + site.passes + site.waits);
+        latest = null;
+        events.clear();
+        surprises.clear();
+        conflicts.switched();
+        conflicts.signature += site == null ? 0 : Mixer.mix(site.key + site.passes + site.waits);
     }
 
     /** Returns the holds of groups, followed by the single switches in the order of the run. */
     public List<Alternative> list() {
-        Stream<Alternative> single = steps.stream()
-                .filter(step -> step.isRace || step.isContested)
-                .map(step -> new Alternative(List.of(step.change), step.isRace, step.repetition));
-        return Stream.concat(hasSwitch ? Stream.empty() : groups(), single).toList();
-    }
-
-    /** Some bugs need a switch in every thread that runs the same code, as the deadlock of the dining philosophers does. */
-    private Stream<Alternative> groups() {
-        Map<String, List<Step>> bySite = new LinkedHashMap<>();
-        for (Step step : steps) {
-            if (step.change.nanos() > 0) {
-                bySite.computeIfAbsent(step.change.machine() + " " + step.change.site(), any -> new ArrayList<>())
-                        .add(step);
+        long longest = Math.min(TimerRaces.STALL_MIN_NANOS - HOLD_NANOS, schedule.longestHoldNanos());
+        long nanos = Math.min(HOLD_NANOS * (1 + Math.min(holds, LONGER_HOLDS_MAX)), longest);
+        // All holds together must not outlast a test's sleep of a millisecond.
+        if (!schedule.stallEffects.hasStall()
+                && schedule.heldTime().nanos() + nanos >= TimerRaces.STALL_MIN_NANOS - HOLD_NANOS) {
+            hasOmittedEvent |= !events.isEmpty();
+            return surprises;
+        }
+        List<Alternative> all = new ArrayList<>();
+        if (!hasSwitch && nanos > 0) {
+            all.addAll(GroupHolds.of(events, nanos, longest));
+        }
+        Multiset<Site> repetitions = LinkedHashMultiset.create();
+        for (Event event : events) {
+            boolean isShared = event.runnable != 0 && event.target != null && event.target.isShared();
+            if (event.promise != Promise.NONE || isShared) {
+                Kind kind = event.promise == Promise.NONE ? Kind.SHARED : Kind.valueOf(event.promise.name());
+                all.add(new Alternative(List.of(event.hold(nanos)), kind, repetitions.add(event.site, 1), event.state));
             }
         }
-        return bySite.values().stream()
-                .filter(passes -> passes.stream().anyMatch(step -> step.isRace))
-                .map(this::holdEachThread)
-                .filter(holds -> holds.size() >= GROUP_MIN)
-                .map(holds -> new Alternative(holds, /* isRace= */ true, 0));
+        all.addAll(surprises);
+        return all;
     }
 
-    /** A held thread cannot pass the site again, so consecutive passes belong to different threads. */
-    private List<Switch> holdEachThread(List<Step> passes) {
-        long threads = passes.stream().mapToLong(step -> step.thread).distinct().count();
-        long nanos = Math.min(HOLD.toNanos() * (1 + threads / THREADS_PER_HOLD), schedule.longestHoldNanos());
-        Switch first = passes.get(0).change;
-        return LongStream.range(0, threads)
-                .mapToObj(i -> new Switch(first.machine(), first.site(), first.nth() + i, nanos))
-                .toList();
+    /** Returns the stalls that would let a timer fire earlier in the run. A test that has limited its holds gets none that is longer. */
+    public List<Alternative> stalls() {
+        return timers.stallsAt(events, schedule.longestStallNanos());
     }
 
-    /** Returns a hash that is equal for two runs if they differ only in the order of steps that do not conflict. */
+    /** Returns whether the run had more events than the {@link #list} covers. */
+    public boolean hasOmittedEvent() {
+        return hasOmittedEvent;
+    }
+
+    /** Returns a hash that is equal for two runs if they differ only in the order of events that do not conflict. */
     public long signature() {
-        return signature;
+        return conflicts.signature;
     }
 }

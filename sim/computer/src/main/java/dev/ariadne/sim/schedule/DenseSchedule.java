@@ -5,7 +5,6 @@ import dev.ariadne.sim.world.World;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the holds and stalls of a dense run, in which the workloads run in rounds without pauses.
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every site gets about the same number of them, because a race is as likely at a rare site as at a hot one. The chance at a site is therefore
  * inversely proportional to its passes for each operation so far. The chance depends only on this run, so that the run replays alone.
  */
-public final class DenseSchedule {
+public final class DenseSchedule implements Strategy {
     /** A longer hold of a dense run is a stall. */
     public static final long LONGEST_HOLD_NANOS = 16_000_000;
 
@@ -31,6 +30,7 @@ public final class DenseSchedule {
     private static final double LIBRARY_SHARE = 0.5;
 
     private final World world;
+    private final Schedule schedule;
     private final DenseStyle style;
     private final int randomRounds;
     private final Draws draws;
@@ -49,9 +49,9 @@ public final class DenseSchedule {
     private final Map<Integer, Integer> librarySites = new TreeMap<>();
 
     /** @param randomRounds the number of first rounds whose switches the seed generates, even in a planned schedule */
-    DenseSchedule(World world, DenseStyle style, OptionalInt randomRounds) {
+    DenseSchedule(World world, Schedule schedule, DenseStyle style, OptionalInt randomRounds) {
         this.world = world;
-
+        this.schedule = schedule;
         this.style = style;
         this.randomRounds = randomRounds.orElse(-1);
         draws = world.draws("schedule.dense");
@@ -87,19 +87,28 @@ public final class DenseSchedule {
         longestStallNanos = Math.min(longestStallNanos, nanos);
     }
 
-    /** Returns how long the thread that passes a site is held, or {@link Schedule#NO_HOLD}. */
-    long holdAt(Site site, long longestNanos) {
+    @Override
+    public long atPoint(Pass pass) {
+        Site site = pass.site();
+        if (!pass.isDense() || !pass.hasRivals() || !schedule.generatesHolds()) {
+            return Schedule.NO_HOLD;
+        } else if (style == DenseStyle.STALLS && chooses(site, STALLS_PER_OPERATION, STALL_CHANCE_MAX)) {
+            Stall stall =
+                    new Stall(world.draws("schedule.stall", site.machine, site.key, site.passes), longestStallNanos);
+            long nanos = stall.nextPart(pass.timers());
+            if (nanos != Schedule.NO_HOLD) {
+                pass.extendWith(() -> stall.nextPart(pass.timers()));
+            }
+            return nanos;
+        }
         return style == DenseStyle.HOLDS && chooses(site, holdsPerOperation, HOLD_CHANCE_MAX)
-                ? HoldGenerator.randomDuration(draws, Math.min(longestNanos, LONGEST_HOLD_NANOS))
+                ? HoldGenerator.randomDuration(draws, Math.min(schedule.longestHoldNanos(), LONGEST_HOLD_NANOS))
                 : Schedule.NO_HOLD;
     }
 
-    /** Returns null unless the thread that passes a site is stalled. */
-    @Nullable
-    Stall stallAt(Site site) {
-        return style == DenseStyle.STALLS && chooses(site, STALLS_PER_OPERATION, STALL_CHANCE_MAX)
-                ? new Stall(world.draws("schedule.stall", site.machine, site.key, site.passes), longestStallNanos)
-                : null;
+    @Override
+    public long atAccess(Pass pass) {
+        return atPoint(pass);
     }
 
     private boolean chooses(Site site, double perOperation, double chanceMax) {

@@ -15,7 +15,7 @@ import java.util.List;
  * <p>The chance of a hold falls with the number of choices so far. A small program therefore gets a hold at every few sites, and a large one
  * gets a few dozen holds.
  */
-final class HoldGenerator {
+final class HoldGenerator implements Strategy {
     /** The duration of a hold is distributed log-uniformly between 1/256 of the longest hold and the longest hold. */
     private static final int OCTAVES = 8;
 
@@ -34,10 +34,11 @@ final class HoldGenerator {
     private static final int REPEATS_MAX = 500;
 
     private final World world;
-    private final long salt;
+    private final Schedule schedule;
+    private long salt;
 
-    /** The chance of a hold at the first choices of a run: 1/2, 1/4 or 1/8. */
-    private final double density;
+    /** The chance of a hold at the first choices of a run: 1/2, 1/4 or 1/8. It is 0 until the first choice. */
+    private double density;
 
     private final Odds ownCode = new Odds(12, 1.0 / 64);
     private final Odds libraries = new Odds(2, 1.0 / 2_048);
@@ -84,12 +85,21 @@ final class HoldGenerator {
         }
     }
 
-    HoldGenerator(World world, long longestNanos) {
+    HoldGenerator(World world, Schedule schedule) {
         this.world = world;
-        Draws draws = world.draws("schedule.holds");
-        salt = draws.nextLong();
-        density = 1.0 / (2 << draws.nextInt(3));
-        longest(longestNanos);
+        this.schedule = schedule;
+    }
+
+    /** Returns whether holds are being generated. A run that continues a plan makes its first choice after the reseed. */
+    private boolean isOn() {
+        boolean isOn = schedule.generatesHolds();
+        if (isOn && density == 0) {
+            Draws draws = world.draws("schedule.holds");
+            salt = draws.nextLong();
+            density = 1.0 / (2 << draws.nextInt(3));
+            longest(schedule.longestHoldNanos());
+        }
+        return isOn;
     }
 
     void longest(long nanos) {
@@ -97,13 +107,24 @@ final class HoldGenerator {
         creditNanos = 2 * nanos;
     }
 
-    /** Raises the chance of a hold to its initial value, because the program is about to run new code. */
-    void restart() {
+    @Override
+    public void restart() {
         List.of(ownCode, libraries, ownSteps, librarySteps).forEach(odds -> odds.choices = 0);
     }
 
-    /** Returns how long the thread that passes a site is held, or {@link Schedule#NO_HOLD}. */
-    long holdAt(Site site, Site previous, Site start, int thread) {
+    @Override
+    public long atPoint(Pass pass) {
+        return pass.hasRivals() && isOn()
+                ? holdAt(pass.site(), pass.previous(), pass.start(), pass.thread())
+                : Schedule.NO_HOLD;
+    }
+
+    @Override
+    public long atAccess(Pass pass) {
+        return atPoint(pass);
+    }
+
+    private long holdAt(Site site, Site previous, Site start, int thread) {
         long context = previous.key + 31 * start.key;
         long bit = 1L << Mixer.mix(context ^ salt);
         boolean isNew = (site.contexts & bit) == 0;
@@ -124,10 +145,15 @@ final class HoldGenerator {
     }
 
     /**
-     * Returns how long the start of a thread, a bind or a connect is delayed, or {@link Schedule#NO_HOLD}. These steps are rare and are always slow on
-     * a real computer, so they have their own odds.
+     * Steps are rare and are always slow on a real computer, so they have their own odds. Only even seeds delay them, so that the other seeds spend all
+     * their hold time on other races.
      */
-    long delayAt(Site step) {
+    @Override
+    public long atStep(Pass pass) {
+        if (world.seed() % 2 != 0 || !isOn()) {
+            return Schedule.NO_HOLD;
+        }
+        Site step = pass.site();
         Draws draws = world.draws("schedule.hold", step.machine, step.key, step.passes);
         return draws.chance((step.isOwn ? ownSteps : librarySteps).next()) ? duration(draws) : Schedule.NO_HOLD;
     }

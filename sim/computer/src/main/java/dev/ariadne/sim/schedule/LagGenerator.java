@@ -6,7 +6,7 @@ import dev.ariadne.sim.world.World;
  * Generates holds that last until the sleeping threads have woken up. A test that polls a condition with {@code Thread.sleep} then sees the state at
  * the held site. Holds of a random duration rarely achieve that, because most of them end before the next poll.
  */
-public final class LagGenerator {
+public final class LagGenerator implements Strategy {
     /** A thread that sleeps for longer is not expected to be polling. */
     public static final long LONGEST_SLEEP_NANOS = 250_000_000;
 
@@ -19,23 +19,27 @@ public final class LagGenerator {
     private static final int CHOICES_PER_SITE = 4;
 
     private final World world;
+    private final Schedule schedule;
 
     /** The chance of a hold at the first choice of a site, from 1/2 to 1/16. A lower chance spreads the budget over more of the run. */
     private final double density;
 
     private long leftNanos = BUDGET_NANOS;
 
-    LagGenerator(World world) {
+    LagGenerator(World world, Schedule schedule) {
         this.world = world;
+        this.schedule = schedule;
         density = 1.0 / (2 << Math.floorMod(world.seed(), 4));
     }
 
-    /**
-     * Returns how long the thread that passes a site is held, or {@link Schedule#NO_HOLD}.
-     *
-     * @param sleepNanos the time until the sleeping threads have woken up
-     */
-    long holdAt(Site site, long sleepNanos) {
+    @Override
+    public long atPoint(Pass pass) {
+        long sleepNanos = schedule.disturbs() ? pass.remainingShortSleep() : 0;
+        return sleepNanos == 0 ? Schedule.NO_HOLD : holdAt(pass.site(), sleepNanos);
+    }
+
+    /** @param sleepNanos the time until the sleeping threads have woken up */
+    private long holdAt(Site site, long sleepNanos) {
         long nanos = sleepNanos + MARGIN_NANOS;
         if (!site.isOwn || site.lagChoices == CHOICES_PER_SITE || nanos > leftNanos) {
             return Schedule.NO_HOLD;

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +58,9 @@ public final class MachineSites {
      * Adds a site that the machine has reached for the first time.
      *
      * @param inPlan returns a source line as the {@link LineTable} names it
+     * @param isOwn returns whether the search prefers a class
      */
-    public Site add(int index, UnaryOperator<StackTraceElement> inPlan) {
+    public Site add(int index, UnaryOperator<StackTraceElement> inPlan, Predicate<String> isOwn) {
         int number = index >>> PAGE_BITS;
         if (number >= pages.length) {
             pages = Arrays.copyOf(pages, 2 * number + 1);
@@ -69,7 +71,10 @@ public final class MachineSites {
             pages[number] = page;
         }
         CodeSite code = CodeSite.at(index);
-        Site site = create(code, code.nameAt(inPlan.apply(code.frame())));
+        Site site = create(
+                code,
+                code.nameAt(inPlan.apply(code.frame())),
+                isOwn.test(code.frame().getClassName()));
         page[index & PAGE_MASK] = site;
         return site;
     }
@@ -78,7 +83,7 @@ public final class MachineSites {
     public Site step(Site call, CodeSite.Kind kind, UnaryOperator<StackTraceElement> inPlan) {
         int index = call.code.step(kind).index();
         Site site = find(index);
-        return site == null ? add(index, inPlan) : site;
+        return site == null ? add(index, inPlan, any -> call.isOwn) : site;
     }
 
     /** Keeps the seed from delaying the machine's first bind. */
@@ -99,11 +104,11 @@ public final class MachineSites {
     /** Returns the variant of a site for one chain of callers, given as a hash. The variant's name ends with a tilde and that hash. */
     public Site withCallers(Site site, int callers) {
         return variants.computeIfAbsent(
-                site.name + "~" + HexFormat.of().toHexDigits(callers), name -> create(site.code, name));
+                site.name + "~" + HexFormat.of().toHexDigits(callers), name -> create(site.code, name, site.isOwn));
     }
 
-    private Site create(CodeSite code, String name) {
-        Site site = new Site(machine, code, name, schedule.isOwn(code.frame().getClassName()));
+    private Site create(CodeSite code, String name, boolean isOwn) {
+        Site site = new Site(machine, code, name, isOwn);
         site.pending = pending.isEmpty() ? null : pending.get(name);
         reached.add(site);
         return site;

@@ -31,7 +31,7 @@ public final class Schedule {
 
     private final World world;
     private final Map<Integer, MachineSites> machines = new TreeMap<>();
-    private final Set<String> ownPackages = new LinkedHashSet<>();
+    private final Set<String> focusedPrefixes = new LinkedHashSet<>();
     private List<String> declaredPackages = List.of();
     private final List<Switch> recorded = new ArrayList<>();
     private final Steps steps = new Steps();
@@ -42,43 +42,36 @@ public final class Schedule {
     private final BitSet handlers = new BitSet();
     private final FutureTimeouts futureTimeouts = new FutureTimeouts();
 
-    /** Every third seed, starting with seed 1, is a baseline that uses only preemptions. */
-    private boolean isBaseline;
-
-    /** Only even seeds delay new threads, binds and connects, so that the other seeds spend all their hold time on other races. */
-    private final boolean hasLateSteps;
+    public final Strategies strategies;
+    public final StallEffects stallEffects = new StallEffects();
 
     private Scheduling scheduling;
     private long longestHoldNanos = DEFAULT_LONGEST_HOLD.toNanos();
     private long planEnd = Long.MAX_VALUE;
     Runnable afterInitializer = () -> {};
     private boolean isCalm;
-    private boolean generatesWakeUps = true;
     private boolean hasPlannedHold;
     private boolean holdsAtAccessSite;
     private boolean hasPlannedStaleRead;
     private @Nullable Alternatives alternatives;
     private long loopIterations;
     private boolean chargesMockCalls;
-    private @Nullable HoldGenerator generator;
-    private @Nullable LagGenerator lag;
     private @Nullable DenseSchedule dense;
-    private @Nullable AccessSwitches accessSwitches;
     private boolean holdsInsideJdk;
 
-    private FileHoldGenerator fileHolds;
-    private long longestFileHoldNanos;
+    /** The machine whose holds are stalls if they exceed {@link TimerRaces#STALL_MIN_NANOS}, or 0. */
+    private int stallingMachine;
+
+    private long longestStallNanos = TimerRaces.STALL_MAX_NANOS;
     private boolean hasConcurrentOwnCode;
+    private long workBeforeOverlap;
     private @Nullable ClockListener clockListener;
     private ThreadClock.@Nullable Source clocks;
 
     public Schedule(World world, Scheduling scheduling) {
         this.world = world;
         this.scheduling = scheduling;
-        fileHolds = new FileHoldGenerator(world);
-
-        isBaseline = Math.floorMod(world.seed(), 3) == 1;
-        hasLateSteps = world.seed() % 2 == 0;
+        strategies = new Strategies(world, this);
     }
 
     public Scheduling scheduling() {
@@ -92,7 +85,8 @@ public final class Schedule {
 
     /** Makes the run a dense one. */
     public void beDense(DenseStyle style, OptionalInt randomRounds) {
-        dense = new DenseSchedule(world, style, randomRounds);
+        dense = new DenseSchedule(world, this, style, randomRounds);
+        strategies.useDense(dense);
     }
 
     /** The file operations of the user's code are switch points during dense rounds. Those of libraries would dilute the holds. */
@@ -103,18 +97,6 @@ public final class Schedule {
     /** Returns whether a disk call begins with a switch point. A dense run has its own points; see {@link #switchesAfterDiskCall}. */
     public boolean switchesBeforeDiskCalls() {
         return dense == null && world.variations().use(Variation.FILE_SWITCHES);
-    }
-
-    /** Lets the holds of {@link #generatedFileHold} last longer than the other holds. */
-    public void longestFileHold(Duration time) {
-        longestFileHoldNanos = time.toNanos();
-    }
-
-    /** Like {@link #generatedHold}, for a hold before a file change that outlasts the remaining wait of a polling thread. */
-    public long generatedFileHold(Site site, Site previous, long untilPollNanos) {
-        return generator() == null
-                ? NO_HOLD
-                : fileHolds.holdAt(site, previous, untilPollNanos, Math.max(longestHoldNanos, longestFileHoldNanos));
     }
 
     public Optional<DenseSchedule> dense() {
@@ -144,35 +126,30 @@ public final class Schedule {
         if (dense != null) {
             dense.limitStalls(longestHoldNanos);
         }
-        if (generator != null) {
-            generator.longest(longestHoldNanos);
-        }
+        longestStallNanos = Math.min(TimerRaces.STALL_MAX_NANOS, longestHoldNanos);
+        strategies.limitHolds(longestHoldNanos);
+    }
+
+    /** Lets the timers of a test on a machine overtake its threads; see {@link TimerRaces}. Must be called before that machine starts. */
+    public void permitStalls(int machine) {
+        stallingMachine = machine;
+    }
+
+    public boolean permitsStalls(int machine) {
+        return machine == stallingMachine;
+    }
+
+    long longestStallNanos() {
+        return longestStallNanos;
     }
 
     public long longestHoldNanos() {
         return longestHoldNanos;
     }
 
-    /** Also generates holds that last until the sleeping threads have woken up; see {@link LagGenerator}. */
-    public void lagBehindSleepers() {
-        lag = new LagGenerator(world);
-    }
-
-    /**
-     * Also switches threads at the access sites of the test's own code: at plain fields, at array elements and inside the JDK's classes that are not
-     * thread-safe. This method must be called before the first machine is added.
-     */
-    public void searchDataRaces() {
-        accessSwitches = new AccessSwitches(world);
-    }
-
-    public boolean searchesDataRaces() {
-        return accessSwitches != null;
-    }
-
     /** Returns whether a read that races may return an older value. The run then needs the clocks of the race detector. */
     public boolean permitsStaleReads() {
-        return accessSwitches != null || hasPlannedStaleRead;
+        return strategies.searchesDataRaces() || hasPlannedStaleRead;
     }
 
     /** Returns the other schedules that this run suggests. Only a planned search for data races has any. */
@@ -181,10 +158,6 @@ public final class Schedule {
             alternatives = new Alternatives(this);
         }
         return alternatives;
-    }
-
-    boolean permitsWakeUps() {
-        return generatesWakeUps && longestHoldNanos > 0;
     }
 
     /** Counts iterations of long loops, which cost real time but hardly any events. */
@@ -196,13 +169,21 @@ public final class Schedule {
         return Math.max(0, loopIterations);
     }
 
-    /** Returns the share of {@link #passes} that belongs to access sites. */
-    public long accessPasses() {
-        return machines.values().stream()
-                .flatMap(sites -> sites.reached().stream())
+    private long workSoFar() {
+        long accesses = reachedSites()
                 .filter(site -> site.code.isAccess())
                 .mapToLong(Site::passes)
                 .sum();
+        return ScheduleCost.workOf(passes() - accesses, accesses, loopIterations(), world.steps());
+    }
+
+    public ScheduleCost cost() {
+        long work = workSoFar();
+        long initializers = machines.values().stream()
+                .mapToLong(sites -> sites.initializers)
+                .sum();
+        return new ScheduleCost(
+                Math.max(0, work - workBeforeOverlap), work + ScheduleCost.INITIALIZER_COST * initializers);
     }
 
     public void useClocks(ThreadClock.Source source) {
@@ -215,11 +196,12 @@ public final class Schedule {
 
     /** Returns whether threads must report their steps inside the JDK's classes. */
     public boolean stepsInsideJdk() {
-        return accessSwitches != null || holdsInsideJdk;
+        return strategies.searchesDataRaces() || holdsInsideJdk;
     }
 
     /** Must be called when a process under test has several threads. Code without switch points is invisible, so any of them may run the user's code. */
     public void threadsOverlap() {
+        workBeforeOverlap = hasConcurrentOwnCode ? workBeforeOverlap : workSoFar();
         hasConcurrentOwnCode = true;
     }
 
@@ -242,16 +224,6 @@ public final class Schedule {
         return clockListener;
     }
 
-    /** Generates neither holds nor spurious wake-ups, regardless of the seed and the test's settings. */
-    public void onlyPreempt() {
-        isBaseline = true;
-    }
-
-    /** Generates no spurious wake-ups. The wake-ups that a plan lists still happen. */
-    public void omitWakeUps() {
-        generatesWakeUps = false;
-    }
-
     /** Counts the calls of mocks as work, so that a busy loop of such calls lets simulated time pass sooner. */
     public void chargeMockCalls() {
         chargesMockCalls = true;
@@ -269,28 +241,16 @@ public final class Schedule {
     /** Generates holds again, at their initial rate. */
     public void restart() {
         isCalm = false;
-        fileHolds = new FileHoldGenerator(world);
-        if (generator != null) {
-            generator.restart();
-        }
-        if (accessSwitches != null) {
-            accessSwitches.restart();
-        }
+        strategies.restart();
     }
 
-    private boolean generatesHolds() {
-        return !isCalm && longestHoldNanos > 0 && currentScheduling() == Scheduling.RANDOM;
+    /** Returns whether the seed may currently do more than preempt threads. */
+    boolean disturbs() {
+        return !isCalm && currentScheduling() == Scheduling.RANDOM;
     }
 
-    /** Returns the generator, or null if no holds are currently being generated. */
-    private @Nullable HoldGenerator generator() {
-        if (isBaseline || dense != null || !generatesHolds()) {
-            return null;
-        }
-        if (generator == null) {
-            generator = new HoldGenerator(world, longestHoldNanos);
-        }
-        return generator;
+    boolean generatesHolds() {
+        return longestHoldNanos > 0 && disturbs();
     }
 
     // Plans.
@@ -356,12 +316,9 @@ public final class Schedule {
         return handlers;
     }
 
-    /** Returns the names of the classes in which a machine has passed a site. */
-    public Stream<String> reachedClasses() {
-        return machines.values().stream()
-                .flatMap(sites -> sites.reached().stream())
-                .map(site -> site.code.frame().getClassName())
-                .distinct();
+    /** Returns the sites that the machines have passed. */
+    public Stream<Site> reachedSites() {
+        return machines.values().stream().flatMap(sites -> sites.reached().stream());
     }
 
     /** Returns the switches that have happened, in order. In a long run, the later preemptions are missing. */
@@ -385,25 +342,15 @@ public final class Schedule {
         return machines.computeIfAbsent(machine, id -> new MachineSites(this, id));
     }
 
-    /**
-     * Declares a main class or test class. Classes whose names share their first two segments with it get more holds than library classes. The name
-     * is used because, unlike the location of a class file, it is the same for every build tool, so a seed replays everywhere.
-     */
-    public void declareOwn(String className) {
-        int first = className.indexOf('.');
-        int second = className.indexOf('.', first + 1);
-        ownPackages.add(className.substring(0, 1 + (second < 0 ? first : second)));
-    }
-
-    /** Treats the classes whose names begin with the prefix like the test's own code. Sites that a machine has already reached do not change. */
-    public void declareOwnPrefix(String prefix) {
-        ownPackages.add(prefix);
+    /** Lets the search prefer the classes whose names begin with a prefix, like the user's own. Sites that a machine has already reached do not change. */
+    public void focusOn(String prefix) {
+        focusedPrefixes.add(prefix);
     }
 
     /** Sets the packages that are the test's own code in every respect, not only for holds. Must be called before the run loads any class. */
     public void declarePackages(List<String> names) {
         declaredPackages = names;
-        names.forEach(name -> declareOwnPrefix(name + "."));
+        names.forEach(name -> focusOn(name + "."));
     }
 
     public List<String> declaredPackages() {
@@ -414,14 +361,8 @@ public final class Schedule {
         return world.now();
     }
 
-    /** Returns whether a class counts as the test's own code, as opposed to a library. */
-    public boolean isOwn(String className) {
-        for (String prefix : ownPackages) {
-            if (prefix.isEmpty() ? className.indexOf('.') < 0 : className.startsWith(prefix)) {
-                return true;
-            }
-        }
-        return false;
+    public boolean isFocused(String className) {
+        return focusedPrefixes.stream().anyMatch(className::startsWith);
     }
 
     /** Counts a pass. Returns whether a planned switch or an armed fault may be waiting at the site. */
@@ -448,48 +389,16 @@ public final class Schedule {
         return dense != null && dense.isCalm() && isStall(nanos) ? NO_HOLD : nanos;
     }
 
-    /**
-     * Returns the duration of a generated hold for the pass that has just been counted, or {@link #NO_HOLD}.
-     *
-     * @param start the site at which the thread was started
-     * @param thread the thread's number in its process
-     */
-    public long generatedHold(Site site, Site previous, Site start, int thread) {
+    /** Must be called when a thread passes a switch point in a process with several threads. */
+    public void passesConcurrently(Site site) {
         hasConcurrentOwnCode |= site.isOwn;
-        HoldGenerator holds = generator();
-        return holds == null ? NO_HOLD : holds.holdAt(site, previous, start, thread);
-    }
-
-    /** Like {@link #generatedHold}, for a dense run. */
-    public long denseHold(Site site) {
-        return dense != null && generatesHolds() ? dense.holdAt(site, longestHoldNanos) : NO_HOLD;
-    }
-
-    /** Returns null unless a dense run stalls the thread at the pass that has just been counted. */
-    public @Nullable Stall generatedStall(Site site) {
-        return dense != null && generatesHolds() ? dense.stallAt(site) : null;
     }
 
     /** Returns whether a hold of the given duration counts as a fault. */
     public boolean isStall(long nanos) {
-        return dense != null && nanos > DenseSchedule.LONGEST_HOLD_NANOS;
-    }
-
-    /**
-     * Returns whether the seed may hold or preempt a thread at the pass of an access site that has just been counted.
-     *
-     * @param isContested whether another thread is ready
-     */
-    public boolean choosesAt(Site access, boolean isContested) {
-        return accessSwitches != null
-                && access.isOwn
-                && accessSwitches.isChoice(access, isContested)
-                && currentScheduling() == Scheduling.RANDOM;
-    }
-
-    /** Returns whether a thread is preempted at a pass for which {@link #choosesAt} holds. */
-    public boolean preemptsAtAccess() {
-        return Objects.requireNonNull(accessSwitches).preempts();
+        return dense != null
+                ? nanos > DenseSchedule.LONGEST_HOLD_NANOS
+                : stallingMachine != 0 && nanos > TimerRaces.STALL_MIN_NANOS;
     }
 
     /** Returns how often the threads have passed a site. */
@@ -516,22 +425,6 @@ public final class Schedule {
                 : sites.reached().stream().mapToLong(Site::passes).sum();
     }
 
-    /** Returns whether {@link #generatedLag} can return a hold. */
-    public boolean lags() {
-        return lag != null && !isCalm && currentScheduling() == Scheduling.RANDOM;
-    }
-
-    /** Like {@link #generatedHold}, for a hold that outlasts the given remaining sleep of other threads. */
-    public long generatedLag(Site site, long sleepNanos) {
-        return lag == null ? NO_HOLD : lag.holdAt(site, sleepNanos);
-    }
-
-    /** Like {@link #generatedHold}, for the start of a thread, a bind or a connect. */
-    public long generatedDelay(Site step) {
-        HoldGenerator holds = hasLateSteps ? generator() : null;
-        return holds == null ? NO_HOLD : holds.delayAt(step);
-    }
-
     /** Records a hold or a preemption at the pass that has just been counted. */
     public void recordHold(Site site, long nanos) {
         addHeldTime(site.machine, nanos, isStall(nanos));
@@ -555,9 +448,8 @@ public final class Schedule {
     /** Counts a wait, and returns whether it ends spuriously. */
     public boolean wakesUpAt(Site site) {
         site.waits++;
-        HoldGenerator holds = generator();
         boolean wakesUp = (site.pending != null && !isPlanOver() && site.pending.wakeUps.contains(site.waits))
-                || (generatesWakeUps && holds != null && holds.wakesUpAt(site));
+                || strategies.wakesUpAt(site);
         if (wakesUp) {
             record(site, site.waits, Switch.WAKE_UP);
         }
@@ -567,10 +459,7 @@ public final class Schedule {
     /** Returns whether the read at a pass of a site is stale, given that the memory model permits that. */
     public boolean readsStaleAt(Site site, long nth) {
         boolean isStale = (site.pending != null && !isPlanOver() && site.pending.staleReads.contains(nth))
-                || (accessSwitches != null
-                        && !isCalm
-                        && currentScheduling() == Scheduling.RANDOM
-                        && accessSwitches.readsStale(site));
+                || strategies.readsStaleAt(site);
         if (isStale) {
             record(site, nth, Switch.STALE_READ);
         }
@@ -578,6 +467,7 @@ public final class Schedule {
     }
 
     private void record(Site site, long nth, long nanos) {
+        stallEffects.switched();
         if (nanos != 0 || dense != null || recorded.size() < RECORDED_MAX) {
             recorded.add(new Switch(site.machine, site.name, nth, nanos));
         }

@@ -5,7 +5,7 @@ package dev.ariadne.sim.schedule;
  *
  * @param site the name that plans use for the site
  * @param called the name of the JDK method that the site calls, such as {@code force}, or an empty string
- * @param isOwn whether the site is in the same top-level package as a main class or test of the run
+ * @param isOwn whether the site is in the user's own code, or in a package on which the test focuses
  */
 public record SiteCoverage(int machine, String site, Use use, String called, long passes, boolean isOwn) {
     /** The kind of operation that a thread performs at a site. */

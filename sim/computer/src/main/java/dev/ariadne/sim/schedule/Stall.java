@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
  * A generated hold that lasts until a timer of the process has fired and run. An executor waits only for its earliest task, so a stall often continues
  * to a further timer. A plan stores the whole stall as one hold.
  */
-public final class Stall {
+final class Stall {
     /** The time that a timer's task gets to run. */
     private static final long MARGIN_NANOS = 1_000_000;
 
@@ -27,7 +27,7 @@ public final class Stall {
      *
      * @param timers the nanoseconds until each timer of the process fires
      */
-    public long nextPart(LongStream timers) {
+    long nextPart(LongStream timers) {
         long[] reachable = timers.filter(left -> left > 0 && left <= limitNanos - nanos - MARGIN_NANOS)
                 .toArray();
         if (reachable.length == 0 || (nanos > 0 && !draws.chance(CONTINUATION_CHANCE))) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.hook.thread.SiteHooks;
 import dev.ariadne.sim.schedule.Site;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +15,24 @@ final class Access {
     /** Identifies a part of the object, such as a field, an array element or the monitor. */
     final int part;
 
+    /** Whether the access is a read inside the JDK, which the site does not show. */
+    private final boolean readsInside;
+
     Access(SimThread thread, Site site, @Nullable Object target, int part) {
         this.thread = thread;
         this.site = site;
         this.target = target;
-        this.part = part;
+        this.part = part == SiteHooks.READ_INSIDE || part == SiteHooks.WRITE_INSIDE ? 0 : part;
+        readsInside = part == SiteHooks.READ_INSIDE;
+    }
+
+    boolean isOfAnyPart() {
+        return part == SiteHooks.ANY_PART;
+    }
+
+    /** The hooks must be disabled. */
+    boolean writes() {
+        return !readsInside && !site.code().onlyReads();
     }
 
     boolean hasTarget() {
@@ -30,8 +44,7 @@ final class Access {
     boolean conflictsWith(Access other) {
         return target != null
                 && target == other.target
-                && part == other.part
-                && !SimThread.simulate(
-                        () -> site.code().onlyReads() && other.site.code().onlyReads());
+                && (part == other.part || isOfAnyPart() || other.isOfAnyPart())
+                && SimThread.simulate(() -> writes() || other.writes());
     }
 }

@@ -2,10 +2,12 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.agent.SourceLine;
+import dev.ariadne.sim.agent.install.ProgramClasses;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.ThreadIds;
+import dev.ariadne.sim.hook.UsedObjects;
 import dev.ariadne.sim.hook.thread.LoopHooks;
 import dev.ariadne.sim.hook.thread.ThreadHooks;
 import dev.ariadne.sim.process.ThreadedHost;
@@ -65,6 +67,9 @@ public final class SimThread extends ProcessGuest {
     /** Null unless the run permits stale reads. */
     final @Nullable ThreadMemory memory;
 
+    /** The number of static initializers on this thread's stack. */
+    int initializerDepth;
+
     /** The trace event that made this thread ready. */
     int cause;
 
@@ -84,7 +89,7 @@ public final class SimThread extends ProcessGuest {
         this.number = number;
         label = "thread" + number;
 
-        stepsInsideJdk = threads.schedule.stepsInsideJdk();
+        used = threads.schedule.stepsInsideJdk() ? new UsedObjects() : null;
         observer = threads.activities().observe(this);
         listener = observer == null ? null : new TraceListener(this, observer);
         draws = threads.host.draws("thread.draws." + number);
@@ -143,8 +148,13 @@ public final class SimThread extends ProcessGuest {
 
     /** Counts a static initializer that this thread is about to run. */
     public void countInitializer() {
+        initializerDepth++;
         threads.sites.countInitializer();
         threads.relay.reportInitializers(++threads.initializers);
+    }
+
+    public void endInitializer() {
+        initializerDepth--;
     }
 
     /**
@@ -152,7 +162,9 @@ public final class SimThread extends ProcessGuest {
      * initializer needs. Classes of libraries have no such site, because a framework initializes thousands of them.
      */
     public void beforeInitializer(Class<?> type) {
-        if (threads.schedule.observesAccesses() && threads.isAnyReady() && threads.schedule.isOwn(type.getName())) {
+        if (threads.schedule.observesAccesses()
+                && threads.isAnyReady()
+                && simulate(() -> threads.isOwn(type.getName()))) {
             access(simulate(() -> initializingSite(type.getName()).index()));
         }
     }
@@ -387,6 +399,16 @@ public final class SimThread extends ProcessGuest {
     @Override
     public void delaysTask(long nanos) {
         threads.work.taskDelayed(nanos);
+        if (threads.timing != null) {
+            threads.timing.taskDelayed(nanos);
+        }
+    }
+
+    @Override
+    public void schedulesPeriodicTask() {
+        if (threads.timing != null) {
+            threads.timing.hasPeriodicTask = true;
+        }
     }
 
     @Override
@@ -411,6 +433,11 @@ public final class SimThread extends ProcessGuest {
         if (!killed) {
             passes.access(accessSite);
         }
+    }
+
+    @Override
+    public boolean addStepsTo(Class<?> type) {
+        return ProgramClasses.addStepsTo(type);
     }
 
     /** Passes the step before a bind or a connect, which accesses a port. */
@@ -470,6 +497,7 @@ public final class SimThread extends ProcessGuest {
     @Override
     public void beforeCollection() {
         threads.schedule.addLoopIterations(2L * LoopHooks.ITERATIONS); // a full collection takes about as long
+        simulate(threads::releaseUsedObjects);
         if (memory != null) {
             simulate(memory::releaseAll);
         }

@@ -1,25 +1,28 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import dev.ariadne.sim.observe.StalledThread;
 import dev.ariadne.sim.race.StaleRead;
+import dev.ariadne.sim.schedule.Pass;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
-import dev.ariadne.sim.schedule.Stall;
+import dev.ariadne.sim.schedule.Strategies;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the run's {@link Schedule} to one thread as it passes code sites. All methods run on that thread, except {@link #startedBy}. */
-final class SitePasses {
+final class SitePasses implements Pass {
     /**
      * One helper method often writes many kinds of files, so this many initial passes of a disk site are also counted separately for each chain of
      * callers.
      */
     private static final int PASSES_WITH_CALLERS = 100;
-
-    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     private final SimThread thread;
     private final Threads threads;
@@ -29,12 +32,17 @@ final class SitePasses {
     private @Nullable Site start;
     private @Nullable Site previous;
 
-    /** The stall that the seed has chosen for the current pass. */
-    private @Nullable Stall stall;
+    /** The pass about which the strategies are deciding. */
+    private @Nullable Site deciding;
+
+    private @Nullable Site beforeDeciding;
+    private Use useOfDeciding = Use.MEMORY;
+
+    /** Continues the hold that a strategy has chosen for that pass. */
+    private @Nullable LongSupplier extension;
 
     boolean hasUsedDisk;
     private boolean wakesUp;
-    private boolean hasSoughtEntryClass;
 
     /** The object that the thread accesses at its next site. It is kept only until then, and only if the process has a listener. */
     private @Nullable Object target;
@@ -69,39 +77,19 @@ final class SitePasses {
 
     private void reportOverlap() {
         if (threads.areSeveral() && SimThread.simulate(threads.owner::isUnderTest)) {
-            schedule.threadsOverlap();
+            SimThread.simulate(schedule::threadsOverlap);
         }
     }
 
     private Site current() {
-        Site site = threads.sites.find(thread.site);
-        return site != null && !mayFindEntryClass() ? site : SimThread.simulate(() -> firstVisit(thread.site));
+        return siteAt(thread.site);
     }
 
-    private Site firstVisit(int index) {
-        if (mayFindEntryClass()) {
-            hasSoughtEntryClass = true;
-            declareEntryClass();
-        }
+    private Site siteAt(int index) {
         Site site = threads.sites.find(index);
-        return site == null ? threads.sites.add(index, threads.callers::inPlan) : site;
-    }
-
-    /** A thread that never reaches a site of the program, such as the relay of a native server, walks its stack only once. */
-    private boolean mayFindEntryClass() {
-        return !threads.isEntryKnown && !(hasSoughtEntryClass && thread.site == 0);
-    }
-
-    /** Finds the outermost class of the program on the stack. It is the main class or the test. */
-    private void declareEntryClass() {
-        WALKER.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
-                        .takeWhile(type -> type != Thread.class)
-                        .filter(ProgramLoaders::isProgram)
-                        .reduce((inner, outer) -> outer))
-                .ifPresent(entry -> {
-                    schedule.declareOwn(entry.getName());
-                    threads.isEntryKnown = true;
-                });
+        return site != null
+                ? site
+                : SimThread.simulate(() -> threads.sites.add(index, threads.callers::inPlan, threads::isOwn));
     }
 
     void uses(Object accessed, int accessedPart) {
@@ -117,23 +105,14 @@ final class SitePasses {
             target = null;
             return;
         }
-        Site known = threads.sites.find(index);
-        // A search needs to know the test's own code, even if the test begins with plain fields.
-        Site site = known != null
-                ? known
-                : SimThread.simulate(() -> schedule.stepsInsideJdk()
-                        ? firstVisit(index)
-                        : threads.sites.add(index, threads.callers::inPlan));
+        Site site = siteAt(index);
         long nanos = schedule.count(site, Use.MEMORY) ? schedule.plannedHold(site) : Schedule.NO_HOLD;
         Site before = previous == null ? site : previous;
         if (nanos == Schedule.NO_HOLD
-                && schedule.choosesAt(site, threads.isAnyReady())
+                && schedule.strategies.choosesAt(site, threads.isAnyReady())
                 && threads.areSeveral()
                 && !threads.frozenTime.isActive()) {
-            nanos = generatedHold(site, before);
-            if (nanos == Schedule.NO_HOLD && threads.isAnyReady() && schedule.preemptsAtAccess()) {
-                nanos = 0;
-            }
+            nanos = decide(site, before, Use.MEMORY, Strategies::atAccess);
         }
         pass(site, before, nanos);
     }
@@ -156,18 +135,8 @@ final class SitePasses {
             nanos = schedule.plannedHold(site);
             startsFault = SimThread.simulate(() -> schedule.fireTriggers(site));
         }
-        if (nanos == Schedule.NO_HOLD && schedule.lags()) {
-            long sleepNanos = threads.remainingShortSleep();
-            nanos = sleepNanos == 0 ? Schedule.NO_HOLD : schedule.generatedLag(site, sleepNanos);
-        }
-        if (nanos == Schedule.NO_HOLD && use == Use.DISK && !isDense) {
-            nanos = SimThread.simulate(() -> thread.steps.isQuery()
-                    ? Schedule.NO_HOLD
-                    : schedule.generatedFileHold(site, before, threads.untilFilePoll(thread)));
-        }
-        // A process with a single thread cannot have a race.
-        if (nanos == Schedule.NO_HOLD && threads.areSeveral()) {
-            nanos = generatedHold(site, before);
+        if (nanos == Schedule.NO_HOLD) {
+            nanos = decide(site, before, use, Strategies::atPoint);
         }
         if (nanos == Schedule.NO_HOLD && threads.preempts(site)) {
             nanos = 0;
@@ -182,16 +151,85 @@ final class SitePasses {
         thread.computation.afterPoint();
     }
 
-    private long generatedHold(Site site, Site before) {
-        if (!isDense) {
-            return schedule.generatedHold(site, before, start == null ? site : start, thread.number());
+    private long decide(Site site, Site before, Use use, ToLongBiFunction<Strategies, Pass> decision) {
+        if (threads.areSeveral() && !isDense && !site.code().isStep()) {
+            schedule.passesConcurrently(site);
         }
-        return SimThread.simulate(() -> {
-            Stall chosen = schedule.generatedStall(site);
-            long nanos = chosen == null ? schedule.denseHold(site) : chosen.nextPart(threads.timers());
-            stall = nanos == Schedule.NO_HOLD ? null : chosen;
-            return nanos;
-        });
+        deciding = site;
+        beforeDeciding = before;
+        useOfDeciding = use;
+        boolean wasInside = thread.inside;
+        thread.inside = true;
+        try {
+            return decision.applyAsLong(schedule.strategies, this);
+        } finally {
+            thread.inside = wasInside;
+        }
+    }
+
+    @Override
+    public Site site() {
+        return Objects.requireNonNull(deciding);
+    }
+
+    @Override
+    public Site previous() {
+        return Objects.requireNonNull(beforeDeciding);
+    }
+
+    @Override
+    public Site start() {
+        return start == null ? site() : start;
+    }
+
+    @Override
+    public int thread() {
+        return thread.number();
+    }
+
+    @Override
+    public boolean isDense() {
+        return isDense;
+    }
+
+    @Override
+    public boolean hasRivals() {
+        return threads.areSeveral();
+    }
+
+    @Override
+    public boolean isContested() {
+        return threads.isAnyReady();
+    }
+
+    @Override
+    public boolean isAnyRunnable(IntPredicate numbers) {
+        return threads.isAnyRunnable(other -> other != thread && numbers.test(other.number()));
+    }
+
+    @Override
+    public long remainingShortSleep() {
+        return threads.remainingShortSleep();
+    }
+
+    @Override
+    public boolean changesFile() {
+        return useOfDeciding == Use.DISK && !thread.steps.isQuery();
+    }
+
+    @Override
+    public long untilFilePoll() {
+        return threads.untilFilePoll(thread);
+    }
+
+    @Override
+    public LongStream timers() {
+        return threads.timers();
+    }
+
+    @Override
+    public void extendWith(LongSupplier further) {
+        extension = further;
     }
 
     /** Passes the first step of a new thread, at which the thread may be late. */
@@ -216,7 +254,7 @@ final class SitePasses {
         Site step = SimThread.simulate(() -> threads.sites.step(call, kind, threads.callers::inPlan));
         long nanos = schedule.count(step, Use.MEMORY) ? schedule.plannedHold(step) : Schedule.NO_HOLD;
         if (nanos == Schedule.NO_HOLD) {
-            long delay = schedule.generatedDelay(step);
+            long delay = decide(step, step, Use.MEMORY, Strategies::atStep);
             nanos = threads.sites.mayDelay(step, kind) ? delay : Schedule.NO_HOLD;
         }
         pass(step, step, nanos);
@@ -250,22 +288,25 @@ final class SitePasses {
         schedule.recordHold(site, nanos);
         if (schedule.isStall(nanos)) {
             traceStall(site, threads.host.worldNow());
+            if (threads.timing != null) {
+                threads.timing.stalls(thread, site, nanos);
+            }
         }
         if (nanos == 0) {
             thread.requeue();
-        } else if (stall == null) {
+        } else if (extension == null) {
             thread.waits.holdFor(nanos);
         } else {
-            stall(stall, site, nanos);
+            holdAndExtend(site, nanos, extension);
         }
     }
 
-    private void stall(Stall begun, Site site, long nanos) {
-        stall = null;
+    private void holdAndExtend(Site site, long nanos, LongSupplier next) {
+        extension = null;
         int index = schedule.switches().size() - 1;
         long since = threads.host.worldNow();
         thread.waits.holdFor(nanos, () -> {
-            long further = begun.nextPart(threads.timers());
+            long further = next.getAsLong();
             if (further != Schedule.NO_HOLD) {
                 schedule.extendHold(index, further);
                 long elapsed = threads.host.worldNow() - since;

@@ -126,7 +126,7 @@ final class SwitchRecorder implements AccessListener {
                 .add(
                         host.worldNow(),
                         host.id(),
-                        origin(thread, site.code(), isCurrent ? ownFrames() : List.of()),
+                        origin(thread, site.code(), isCurrent ? ownFrames(thread) : List.of()),
                         kind,
                         site.code().subject(),
                         0,
@@ -147,7 +147,7 @@ final class SwitchRecorder implements AccessListener {
         // A constructor that binds or connects a socket has no site, so the step belongs to an earlier site.
         if (!callers.isEmpty() && (isAccessor(site) || code.isStep() || code.equals(CodeSite.UNKNOWN))) {
             return new Origin(thread.name(), callers, false);
-        } else if (!callers.isEmpty() && !schedule.isOwn(site.getClassName())) {
+        } else if (!callers.isEmpty() && !thread.threads.isOwn(site.getClassName())) {
             return new Origin(thread.name(), callers, false, site);
         }
         // The site of a synchronized method has no line, and the site of a new thread belongs to the thread that
@@ -158,9 +158,9 @@ final class SwitchRecorder implements AccessListener {
                 false);
     }
 
-    private List<StackTraceElement> ownFrames() {
+    private static List<StackTraceElement> ownFrames(SimThread thread) {
         return Arrays.stream(Stacks.plain(new Throwable().getStackTrace()))
-                .filter(frame -> Stacks.isOfProgram(frame) && schedule.isOwn(frame.getClassName()))
+                .filter(frame -> Stacks.isOfProgram(frame) && thread.threads.isOwn(frame.getClassName()))
                 .filter(frame -> !isAccessor(frame))
                 .limit(FRAMES_MAX)
                 .toList();

@@ -89,6 +89,9 @@ public interface ThreadOwner {
     /** Returns whether a class, given by name, belongs to the user's code and not to a library or the JDK. */
     boolean isUserClass(String name);
 
+    /** Returns whether a class is in the same folder or jar as the main class or the test. */
+    boolean isBesideEntryClass(String name);
+
     /** Returns the record of all steps, including those at which no fault can begin, or null if there is none. */
     @Nullable
     Steps allSteps();

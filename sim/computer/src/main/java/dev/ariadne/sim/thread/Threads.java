@@ -67,8 +67,10 @@ public final class Threads {
     /** Null unless the run has a probe, or has a planned schedule and is traced or searches for data races. */
     final @Nullable AccessListener accesses;
 
-    /** Whether the schedule knows the main class or the test of this process. */
-    boolean isEntryKnown;
+    /** Null unless the threads of this process may stall. */
+    final @Nullable TestTiming timing;
+
+    private final Predicate<String> isUserClass;
 
     /** The number of static initializers that the process has run. */
     int initializers;
@@ -127,9 +129,12 @@ public final class Threads {
         this.relay = relay;
         trace = host.trace();
         Frameworks frameworks = new Frameworks();
-        Predicate<String> isLibrary =
-                name -> !owner.runsTestCode() && !relay.schedule().isOwn(name) && frameworks.contain(name);
-        Predicate<String> isUserClass = name -> owner.isUserClass(name) && !isLibrary.test(name);
+        // One jar can contain both a service and its libraries.
+        Predicate<String> isLibrary = name -> !owner.runsTestCode()
+                && frameworks.contain(name)
+                && !relay.schedule().isFocused(name)
+                && !frameworks.contain(owner.command().get(0));
+        isUserClass = name -> owner.isUserClass(name) && !isLibrary.test(name);
         activities = new ActivityRecorder(host, isUserClass, isLibrary);
         callers = new Callers(owner, isUserClass, relay.schedule().lines());
         schedule = relay.schedule();
@@ -142,8 +147,10 @@ public final class Threads {
         } else if (activities.isOn()) {
             accesses = new SwitchRecorder(host, schedule);
         } else {
-            accesses = schedule.searchesDataRaces() ? new AlternativeRecorder(schedule.alternatives()) : null;
+            accesses =
+                    schedule.strategies.searchesDataRaces() ? new AlternativeRecorder(schedule.alternatives()) : null;
         }
+        timing = schedule.permitsStalls(host.id()) ? new TestTiming(this) : null;
         startNanos = host.now();
         monitors = new Monitors(host.draws("thread.notify"), false);
         choice = host.draws("thread.choice");
@@ -155,6 +162,34 @@ public final class Threads {
 
     public ActivityRecorder activities() {
         return activities;
+    }
+
+    /** Returns whether the search prefers a class, because it belongs to the user or the test focuses on it. */
+    boolean isOwn(String className) {
+        return isUserClass.test(className) || schedule.isFocused(className);
+    }
+
+    boolean isAnyRunnable(Predicate<SimThread> selected) {
+        return all.stream().anyMatch(thread -> (!thread.isWaiting() || thread.waits.isHeld()) && selected.test(thread));
+    }
+
+    /** Returns the bit {@code 1L << number} of each thread, other than the running one, that can run within the given time. */
+    long runnableWithin(long nanos) {
+        long mask = 0;
+        for (SimThread thread : all) {
+            if (thread != running && (!thread.isWaiting() || thread.waits.remaining() <= nanos)) {
+                mask |= 1L << thread.number();
+            }
+        }
+        return mask;
+    }
+
+    void releaseUsedObjects() {
+        for (SimThread thread : all) {
+            if (thread.used != null) {
+                thread.used.clear();
+            }
+        }
     }
 
     boolean areSeveral() {
@@ -380,6 +415,9 @@ public final class Threads {
         long value = isWallClock ? owner.epochNanos(lastReading) : lastReading;
         if (observer != null) {
             SimThread.simulate(() -> activities.readsClock(observer, isWallClock, value));
+        }
+        if (timing != null) {
+            timing.readsClock();
         }
         Schedule.ClockListener listener = schedule.clockListener();
         if (listener != null && isWallClock) {

@@ -84,6 +84,8 @@ final class Waits {
             statistics.begin(threads.host.now());
         }
         Timeouts.Timeout timeout = thread.computation.isComputing() ? null : thread.steps.beforeWait(nanos);
+        TestTiming timing = nanos == Long.MAX_VALUE || thread.computation.isComputing() ? null : threads.timing;
+        TestTiming.Begun timed = timing == null ? null : timing.waitBegins(thread, delay);
         Timer timer = nanos == Long.MAX_VALUE ? null : threads.host.after(Math.max(0, delay), this::timeOut);
         try {
             thread.pause();
@@ -94,6 +96,9 @@ final class Waits {
         }
         if (!wasHeld && !thread.computation.isComputing()) {
             thread.computation.synchronizes();
+        }
+        if (timing != null && timed != null) {
+            timing.waitEnded(timed, timedOut);
         }
         long held = heldTime.nanos() - heldBefore;
         // A background thread that sleeps may be a watchdog.
@@ -147,6 +152,10 @@ final class Waits {
     private void timeOut() {
         timedOut = true;
         thread.wake();
+    }
+
+    boolean isHeld() {
+        return isHeld;
     }
 
     /** Returns whether the last wait timed out. */

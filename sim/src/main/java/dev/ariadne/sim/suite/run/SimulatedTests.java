@@ -331,11 +331,9 @@ public final class SimulatedTests implements SeededTest {
             setup.intensity.applyTo(sim, true);
             Simulator.of(sim).schedule().chargeMockCalls();
             if (settings.options.get(SimOption.HOLD_MILLIS).isEmpty()) {
-                Simulator.of(sim).schedule().longestFileHold(LONGEST_FILE_HOLD);
+                Simulator.of(sim).schedule().strategies.longestFileHold(LONGEST_FILE_HOLD);
             }
             Optional.ofNullable(clockListener).ifPresent(Simulator.of(sim).schedule()::listenToClocks);
-            setup.tests.forEach(
-                    test -> Simulator.of(sim).schedule().declareOwn(test.type().getName()));
             TestMachine host = new TestMachine(sim, classes);
             RunAlarms observed = new RunAlarms(host);
             alarms = observed;

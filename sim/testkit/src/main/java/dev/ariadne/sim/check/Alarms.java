@@ -159,6 +159,11 @@ public final class Alarms {
         log.fatal = null;
     }
 
+    /** Removes all observations, because they have turned out not to count. */
+    public void discardAll() {
+        log = new Log();
+    }
+
     /** Runs code as if the run had no observations, and then discards those of the code. */
     public void discardObservationsOf(Runnable code) {
         Log before = log;

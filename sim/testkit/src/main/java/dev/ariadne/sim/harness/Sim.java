@@ -323,7 +323,7 @@ public final class Sim {
                 "focusOn needs a package name such as com.acme.pool, but got \"%s\".",
                 packageName);
         String prefix = packageName + ".";
-        simulator.schedule.declareOwnPrefix(prefix);
+        simulator.schedule.focusOn(prefix);
         simulator.atEnd(() -> {
             if (simulator.schedule.coverage().stream()
                     .noneMatch(site -> site.isOwn() && site.site().startsWith(prefix))) {

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.check.Gap;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
@@ -10,11 +9,13 @@ import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Gap;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Innermost;
 import dev.ariadne.sim.check.Observation;
 import dev.ariadne.sim.check.ProgramChecks;
 import dev.ariadne.sim.check.RaceCheck;
+import dev.ariadne.sim.check.Stalls;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.machine.Inventory;
@@ -168,13 +169,16 @@ public final class Simulator {
         schedule.useClocks(races);
         schedule.onInitializer(progress::renewTimeLimit);
         if (spec.searchesDataRaces()) {
-            schedule.searchDataRaces();
+            schedule.strategies.searchDataRaces();
         }
         if (spec.isOn(Knob.SHORT_HOLDS)) {
             schedule.longestHold(SHORT_HOLD);
         }
         if (spec.isDense()) {
             schedule.beDense(spec.denseStyle(), spec.randomRounds());
+        }
+        if (spec.isOn(Knob.PRIORITIES)) {
+            schedule.strategies.usePriorities();
         }
         Maps.filterKeys(given.knobs(), Knob.SAVED_LINES::matches).values().forEach(schedule.lines()::add);
         nemesis.aimWith(schedule);
@@ -218,7 +222,7 @@ public final class Simulator {
     static Simulator playReference(Simulation simulation, RunSpec calm, Budget budget, EffectsReference effects) {
         Simulator simulator = new Simulator(calm, budget, new Trace(), faults -> Reference.toBeMeasured());
         simulator.effects.reference = effects;
-        simulator.schedule.onlyPreempt();
+        simulator.schedule.strategies.onlyPreempt();
         simulator.alarms.settings.mute(true);
         simulator.alarms.stopAt(any -> false); // the team may have accepted the failed assertion of an operation
         HistoryLog.during(simulator.world, () -> simulator.play(simulation));
@@ -280,13 +284,19 @@ public final class Simulator {
         if (end != null && end.check() == GenericCheck.DATA_RACE) {
             faults.saveKnob(Knob.RACE_DETECTOR, "true");
         }
+        if (end != null && schedule.stallEffects.hasStall() && Stalls.excuse(schedule.stallEffects, end)) {
+            alarms.discardAll();
+            hasReturned = false;
+        }
         if (!hasReturned) { // the test may have failed because it skipped a line
             findUnusableLine(world.now()).ifPresent(alarms.remarks::note);
         }
         lineScripts.unreached().forEach(alarms.remarks::note);
         HistoryLog history = HistoryLog.current();
         if (history != null) {
-            history.gaps().forEach((text, isOpen) -> alarms.remarks.add(Gap.ofAllRuns("In all checked histories, " + text + ".", isOpen)));
+            history.gaps()
+                    .forEach((text, isOpen) ->
+                            alarms.remarks.add(Gap.ofAllRuns("In all checked histories, " + text + ".", isOpen)));
             if (checks.violation() != null) {
                 history.explainFailureAt(checks.violation().at());
             }
@@ -460,7 +470,9 @@ public final class Simulator {
 
     /** Returns whether the test could run densely. A rolling upgrade is a part of a test, but a run without faults omits it. */
     public boolean allowsDenseRuns() {
-        return hasWorkloads() && participants.workloads.allowDenseRuns() && histories.allowDenseRuns()
+        return hasWorkloads()
+                && participants.workloads.allowDenseRuns()
+                && histories.allowDenseRuns()
                 && faults.plan.faults().stream().noneMatch(FaultWindow::isDeploymentLine);
     }
 

@@ -12,6 +12,7 @@ import dev.ariadne.sim.machine.DriverCalls;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.thread.SimThread;
 import java.net.InetSocketAddress;
@@ -61,6 +62,9 @@ public final class TestMachine {
         this.sim = sim;
         machine = sim.simulator.machine("localhost", classes);
         sim.simulator.testMachine = this;
+        if (sim.simulator.spec.isOn(Knob.STALLS)) {
+            sim.simulator.schedule.permitStalls(machine.id());
+        }
         Services.route(machine, new Routing() {
             @Override
             public void beforeUse() {

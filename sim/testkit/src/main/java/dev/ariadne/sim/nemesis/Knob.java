@@ -35,8 +35,12 @@ public enum Knob {
     RANDOM_ROUNDS(
             "random-rounds",
             "The seed generates the thread switches of this many first rounds of a dense run, even if `scheduling` is `planned`."),
-    DATA_RACES("data-races", "Threads also switch at the plain fields of your own code, and their reads can be stale."),
+    DATA_RACES(
+            "data-races",
+            "Threads also switch at plain fields and inside the JDK's collections, and the reads of your own code can be stale."),
     SHORT_HOLDS("short-holds", FALSE, "Holds last at most 0.2 ms, unless the test calls `sim.holdThreads`."),
+    PRIORITIES("priorities", FALSE, "Threads have random priorities, instead of random holds."),
+    STALLS("stalls", FALSE, "In a test on a machine, a hold of more than 1 ms is a [stall](races.md#timers)."),
     RACE_DETECTOR("race-detector", FALSE, "The run has the [race detector](races.md#the-race-detector)."),
     REQUEST_RACES(
             "workload.request-races",

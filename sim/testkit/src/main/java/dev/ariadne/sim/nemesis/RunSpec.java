@@ -198,6 +198,8 @@ public record RunSpec(Plan given, Branch branch) {
                 name -> Knob.SAVED_LINES.matches(name)
                         || Knob.BRIEF_LOAD.matches(name)
                         || Knob.SHORT_HOLDS.matches(name)
+                        || Knob.PRIORITIES.matches(name)
+                        || Knob.STALLS.matches(name)
                         || (isOfCostlySweep(name) && load() != Load.LIGHT_IF_COSTLY)
                         || Knob.PAUSED_ROUNDS.matches(name)
                         || (isDense() && (Knob.DENSE_RUN.matches(name) || Knob.RANDOM_ROUNDS.matches(name)))));
@@ -239,7 +241,7 @@ public record RunSpec(Plan given, Branch branch) {
         return new RunSpec(given.withKnobs(knobs), branch);
     }
 
-    /** Returns this run with switch points at the plain fields of the user's code. */
+    /** Returns this run with switch points at plain fields. */
     public RunSpec searchingDataRaces() {
         return with(Knob.DATA_RACES, "true");
     }
@@ -247,6 +249,15 @@ public record RunSpec(Plan given, Branch branch) {
     /** Returns this run with holds that are too short to break the sleeps and timeouts of an ordinary test. */
     public RunSpec withShortHolds() {
         return with(Knob.SHORT_HOLDS, "true");
+    }
+
+    public RunSpec withPriorities() {
+        return with(Knob.PRIORITIES, "true");
+    }
+
+    /** Returns this run with a record of its timers. Its long holds count as stalls. */
+    public RunSpec withStalls() {
+        return with(Knob.STALLS, "true");
     }
 
     /** Returns this run with races between requests instead of the faults of a workload that checks its effects. */

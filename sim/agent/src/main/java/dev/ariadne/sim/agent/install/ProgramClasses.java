@@ -44,9 +44,6 @@ public class ProgramClasses {
         this.cache = cache;
         this.interleavesFields = interleavesFields;
         this.swapsStatics = swapsStatics;
-        if (interleavesFields) {
-            addStepsInsideJdk();
-        }
     }
 
     /** Returns a rewriter for classes that several processes use at once. Its code is slower, because it checks before every static access. */
@@ -59,9 +56,9 @@ public class ProgramClasses {
         return new ProgramClasses(hierarchy, cache, interleavesFields, swapsStatics, true, probes);
     }
 
-    /** Adds the switch points of {@link JdkSteps} to this JVM, unless it has them. */
-    public static void addStepsInsideJdk() {
-        JdkSteps.install(Attacher.instrumentation());
+    /** See {@link JdkSteps#addTo}. */
+    public static boolean addStepsTo(Class<?> type) {
+        return JdkSteps.addTo(type, Attacher.instrumentation());
     }
 
     /** Returns the internal name of the class in a class file. */

@@ -2,9 +2,10 @@ package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.library.TestLibraries;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -18,8 +19,9 @@ final class AccessTargets {
     private static final Set<String> MUTABLE_IN_JAVA_LANG =
             Set.of("java/lang/Thread", "java/lang/StringBuffer", VAR_HANDLE);
 
-    /** The numbers of the named parts. The number 0 stands for the whole object. */
-    private static final Map<String, Integer> PARTS = new HashMap<>(Map.of("", 0));
+    /** Matches the types whose methods access a field or an element of their first argument. */
+    private static final Pattern HANDLES =
+            Pattern.compile(VAR_HANDLE + "|java/util/concurrent/atomic/.*FieldUpdater|(sun|jdk/internal)/misc/Unsafe");
 
     private final MethodVisitor out;
     private final Hierarchy hierarchy;
@@ -63,30 +65,62 @@ final class AccessTargets {
     }
 
     /**
-     * A call on a class of the JDK accesses the whole receiver. The methods of a program's class report their own accesses, but those of a mock do
-     * not. Calls of one such method therefore count as accesses to one part of the receiver.
-     *
-     * @param handle the name of the receiver, which identifies the field if the receiver is a handle for a field
+     * A call of a method of the JDK accesses the whole receiver, even if a class of the program has inherited that method. The methods of a program
+     * report their own accesses, but those of a mock do not. Calls of one such method therefore count as accesses to one part of the receiver.
      */
-    void call(String type, String name, String descriptor, String handle) {
+    void call(String type, String name, String descriptor) {
         Type[] arguments = Type.getArgumentTypes(descriptor);
-        boolean isHandle = type.equals(VAR_HANDLE) || type.matches("java/util/concurrent/atomic/.*FieldUpdater");
+        boolean isHandle = HANDLES.matcher(type).matches();
+        int values = name.contains("ompareAnd") ? 2 : name.contains("And") || !name.startsWith("get") ? 1 : 0;
         below(arguments, () -> {
-            if (isHandle && arguments.length > 0 && Operands.isReference(arguments[0])) {
+            if (!isHandle) {
+                reportTop(jdkClassOf(type, name + descriptor) == null ? name + "()" : "");
+                return;
+            } else if (arguments.length > values && Operands.isReference(arguments[0])) {
                 out.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, 0));
-                report(handle);
             } else {
-                reportTop(hierarchy.isOfProgram(type) ? name + "()" : "");
+                out.visitInsn(Opcodes.ACONST_NULL);
+            }
+            reportAnyPart();
+        });
+    }
+
+    /** Returns the JDK's type that has a method, or null if the program declares the method. */
+    @Nullable
+    String jdkClassOf(String type, String method) {
+        String declaring = type.startsWith("[") ? null : hierarchy.inherits(type, method);
+        return "java/lang/Object".equals(declaring) && !type.equals(declaring) ? null : declaring;
+    }
+
+    /** Reports the argument with the given index, which is an array that the JDK reads or writes. */
+    void array(String descriptor, int index) {
+        Type[] arguments = Type.getArgumentTypes(descriptor);
+        below(arguments, () -> {
+            out.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, index));
+            reportAnyPart();
+        });
+    }
+
+    /** Emits code that consumes a copy of the receiver of the next call, if requested, and a copy of each selected argument. */
+    void withOperands(String descriptor, boolean withReceiver, Predicate<Type> isSelected, Runnable emit) {
+        Type[] arguments = Type.getArgumentTypes(descriptor);
+        below(arguments, () -> {
+            for (int i = 0; i < arguments.length; i++) {
+                if (isSelected.test(arguments[i])) {
+                    out.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, i));
+                    emit.run();
+                }
+            }
+            if (withReceiver) {
+                out.visitInsn(Opcodes.DUP);
+                emit.run();
             }
         });
     }
 
-    /** Emits code that consumes a copy of the receiver of the next call. */
-    void withReceiver(String descriptor, Runnable emit) {
-        below(Type.getArgumentTypes(descriptor), () -> {
-            out.visitInsn(Opcodes.DUP);
-            emit.run();
-        });
+    private void reportAnyPart() {
+        out.visitInsn(Opcodes.ICONST_M1); // SiteHooks.ANY_PART
+        report();
     }
 
     /** Moves the topmost operands into unused locals while the given code is emitted. */
@@ -110,8 +144,8 @@ final class AccessTargets {
         Rules.hook("SiteHooks.uses").emitCall(out, "(Ljava/lang/Object;I)V");
     }
 
-    private static synchronized int numberOf(String part) {
-        PARTS.putIfAbsent(part, PARTS.size());
-        return PARTS.get(part);
+    /** A cached class must agree with those of later JVMs, so the number is a hash. The number 0 stands for the whole object. */
+    private static int numberOf(String part) {
+        return part.isEmpty() ? 0 : (part.hashCode() & Integer.MAX_VALUE) | 1 << 30;
     }
 }

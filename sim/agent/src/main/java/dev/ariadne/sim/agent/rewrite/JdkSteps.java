@@ -2,7 +2,6 @@ package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.bytecode.StackSizes;
 import dev.ariadne.sim.agent.rules.JdkRequirements;
-import dev.ariadne.sim.agent.rules.Rules;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -15,28 +14,33 @@ import java.security.Signature;
 import java.text.DecimalFormat;
 import java.text.MessageFormat;
 import java.text.SimpleDateFormat;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Calendar;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
-import java.util.EnumMap;
 import java.util.Formatter;
-import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.IntSummaryStatistics;
-import java.util.LinkedHashMap;
-import java.util.LinkedList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.PriorityQueue;
+import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
-import java.util.TreeMap;
-import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import java.util.zip.Adler32;
@@ -45,32 +49,28 @@ import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /**
- * Adds switch points inside the JDK's classes that are not thread-safe. They slow down the whole JVM, so they are installed on demand.
+ * Adds steps to the methods of the JDK's classes. They slow down the whole JVM, so a class gets them when a search first sees one of its objects.
  *
- * <p>A class belongs here only if each run creates its own instances. A cache in an object that runs share would make their steps differ.
+ * <p>A class can have steps only if each run creates its own instances. A cache in an object that runs share would make their steps differ. The calls
+ * of any other class are indivisible. That loses nothing for a lock or a latch, each of whose calls takes effect at one moment.
  */
 public final class JdkSteps implements ClassFileTransformer {
-    /** These classes have a step before each write. */
-    private static final List<Class<?>> COLLECTIONS = List.of(
-            ArrayList.class,
-            LinkedList.class,
-            ArrayDeque.class,
-            PriorityQueue.class,
-            HashMap.class,
-            LinkedHashMap.class,
-            TreeMap.class);
+    /** These classes are thread-safe, but other threads can see the middle of their calls. */
+    private static final List<Class<?>> SYNCHRONIZERS = List.of(
+            CompletableFuture.class,
+            FutureTask.class,
+            ThreadPoolExecutor.class,
+            Phaser.class,
+            LongAdder.class.getSuperclass());
 
-    /** These classes have a step before each write too, but only in a search for data races. */
+    /** The functions that a program passes to these classes can run several times. */
+    private static final List<Class<?>> ATOMICS = List.of(AtomicInteger.class, AtomicLong.class, AtomicReference.class);
+
+    /** These classes have a step only before each write, because programs call them very often. */
     private static final List<Class<?>> CONTAINERS = List.of(
-            WeakHashMap.class,
-            IdentityHashMap.class,
-            EnumMap.class,
             BitSet.class,
             StringJoiner.class,
             SplittableRandom.class,
@@ -82,13 +82,11 @@ public final class JdkSteps implements ClassFileTransformer {
             CRC32.class,
             Adler32.class);
 
-    /** These classes keep much of their state in other objects, so they also have a step before each read of a field. */
     private static final List<Class<?>> PROCESSORS = List.of(
             SimpleDateFormat.class,
             DecimalFormat.class,
             MessageFormat.class,
             Calendar.class,
-            GregorianCalendar.class,
             Formatter.class,
             Matcher.class,
             MessageDigest.class,
@@ -98,32 +96,95 @@ public final class JdkSteps implements ClassFileTransformer {
             CharsetEncoder.class,
             CharsetDecoder.class);
 
-    private static final List<Class<?>> ALL =
-            Stream.of(COLLECTIONS, CONTAINERS, PROCESSORS).flatMap(List::stream).toList();
+    private static final List<Class<?>> COLLECTIONS = List.of(Collection.class, Map.class);
+    private static final List<Class<?>> CURSORS = List.of(Iterator.class, Spliterator.class);
 
-    private static boolean isInstalled;
+    private static @Nullable JdkSteps installed;
 
-    private final Set<Class<?>> rewritten = new HashSet<>();
+    /** The JVM transforms a class again whenever another agent changes it, so this map keeps all classes that have steps. */
+    private volatile Map<Class<?>, StepRules> rules = Map.of();
+
+    private final Set<Class<?>> rewritten = Collections.synchronizedSet(new HashSet<>());
 
     private JdkSteps() {}
 
-    public static synchronized void install(Instrumentation instrumentation) {
-        if (isInstalled) {
-            return;
+    /** Adds the steps for the objects of a class, unless it has them. Returns whether those objects have any. */
+    public static synchronized boolean addTo(Class<?> type, Instrumentation instrumentation) {
+        Map<Class<?>, StepRules> needed = rulesFor(type);
+        if (installed == null && !needed.isEmpty()) {
+            installed = new JdkSteps();
+            instrumentation.addTransformer(installed, true);
         }
-        JdkSteps steps = new JdkSteps();
-        instrumentation.addTransformer(steps, true);
+        if (installed != null && !installed.rules.keySet().containsAll(needed.keySet())) {
+            installed.add(needed, instrumentation);
+        }
+        return !needed.isEmpty();
+    }
+
+    private static Map<Class<?>, StepRules> rulesFor(Class<?> type) {
+        Map<Class<?>, StepRules> all = new HashMap<>();
+        // The JDK reads the properties of a process whenever it fills one of its caches.
+        for (Class<?> at = Properties.class.isAssignableFrom(type) ? null : type; at != null; at = at.getSuperclass()) {
+            boolean isOfUtil = at.getClassLoader() == null && at.getName().startsWith("java.util.");
+            if (CONTAINERS.contains(at)) {
+                all.put(at, StepRules.ofContainer());
+            } else if (ATOMICS.contains(at)) {
+                all.put(at, StepRules.ofAtomic());
+            } else if (PROCESSORS.contains(at) || (isOfUtil && isAny(at, PROCESSORS))) {
+                all.put(at, StepRules.ofProcessor());
+            } else if (isOfUtil && isAny(at, SYNCHRONIZERS)) {
+                all.put(at, StepRules.of(at, List.of()));
+            } else if (isOfUtil && isAny(at, COLLECTIONS)) {
+                addCollection(isAny(at.getNestHost(), COLLECTIONS) ? at.getNestHost() : at, all);
+            }
+        }
+        all.values().removeIf(StepRules::areEmpty);
+        // The JDK creates wrappers for views, and their steps must not depend on what an earlier run has used.
+        if (!all.isEmpty() && isAny(type, COLLECTIONS)) {
+            Stream.of(Collections.class.getNestMembers())
+                    .filter(member -> member.getSimpleName().startsWith("Synchronized"))
+                    .forEach(wrapper -> addCollection(wrapper, all));
+        }
+        return all;
+    }
+
+    /** The views and the iterators of a collection are nested in it. */
+    private static void addCollection(Class<?> type, Map<Class<?>, StepRules> all) {
+        List<Class<?>> nodes = new ArrayList<>();
+        List<Class<?>> users = new ArrayList<>(List.of(type));
+        for (Class<?> member : type.getNestHost() == type ? type.getNestMembers() : new Class<?>[0]) {
+            (isAny(member, COLLECTIONS) || isAny(member, CURSORS) || isBaseOfCursor(member) ? users : nodes)
+                    .add(member);
+        }
+        StepRules common = StepRules.of(type, nodes);
+        users.stream().filter(user -> !user.isInterface()).forEach(user -> all.put(user, common));
+    }
+
+    private static boolean isBaseOfCursor(Class<?> member) {
+        return Stream.of(member.getNestMembers())
+                .anyMatch(other -> member.isAssignableFrom(other) && isAny(other, CURSORS));
+    }
+
+    private static boolean isAny(Class<?> type, List<Class<?>> supertypes) {
+        return supertypes.stream().anyMatch(supertype -> supertype.isAssignableFrom(type));
+    }
+
+    private void add(Map<Class<?>, StepRules> needed, Instrumentation instrumentation) {
+        Class<?>[] missing = needed.keySet().stream()
+                .filter(type -> !rules.containsKey(type))
+                .toArray(Class<?>[]::new);
+        Map<Class<?>, StepRules> all = new HashMap<>(needed);
+        all.putAll(rules);
+        rules = all;
         try {
-            instrumentation.retransformClasses(ALL.toArray(Class<?>[]::new));
+            instrumentation.retransformClasses(missing);
         } catch (UnmodifiableClassException e) {
             throw new IllegalStateException(e);
         }
         // The JVM ignores exceptions from a transformer.
-        if (!steps.rewritten.containsAll(ALL)) {
-            throw JdkRequirements.unsupported(
-                    "the agent cannot add switch points to its classes that are not thread-safe", null);
+        if (!rewritten.containsAll(needed.keySet())) {
+            throw JdkRequirements.unsupported("the agent cannot add switch points to " + missing[0].getName(), null);
         }
-        isInstalled = true;
     }
 
     @Override
@@ -133,64 +194,15 @@ public final class JdkSteps implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] file) {
-        if (redefined == null || !ALL.contains(redefined)) {
+        StepRules ofClass = redefined == null ? null : rules.get(redefined);
+        if (ofClass == null) {
             return null;
         }
         ClassReader reader = new ClassReader(file);
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(new Methods(StackSizes.of(writer, true), redefined), 0);
+        reader.accept(ofClass.applyTo(StackSizes.of(writer, true)), 0);
         byte[] result = writer.toByteArray();
         rewritten.add(redefined);
         return result;
-    }
-
-    private static final class Methods extends ClassVisitor {
-        private final Class<?> owner;
-
-        Methods(ClassVisitor next, Class<?> owner) {
-            super(Opcodes.ASM9, next);
-            this.owner = owner;
-        }
-
-        @Override
-        public MethodVisitor visitMethod(
-                int access, String name, String descriptor, @Nullable String signature, String @Nullable [] thrown) {
-            MethodVisitor next = super.visitMethod(access, name, descriptor, signature, thrown);
-            return (access & Opcodes.ACC_STATIC) != 0 || name.equals("<init>") ? next : new Steps(next, owner);
-        }
-    }
-
-    private static final class Steps extends MethodVisitor {
-        private final boolean isCollection;
-        private final boolean stepsAtReads;
-
-        Steps(MethodVisitor next, Class<?> owner) {
-            super(Opcodes.ASM9, next);
-            isCollection = COLLECTIONS.contains(owner);
-            stepsAtReads = PROCESSORS.contains(owner);
-        }
-
-        @Override
-        public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
-            if (opcode == Opcodes.PUTFIELD || (stepsAtReads && opcode == Opcodes.GETFIELD)) {
-                point();
-            }
-            super.visitFieldInsn(opcode, type, name, descriptor);
-        }
-
-        @Override
-        public void visitInsn(int opcode) {
-            if (opcode == Opcodes.AASTORE
-                    || (!isCollection && opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
-                point();
-            }
-            super.visitInsn(opcode);
-        }
-
-        private void point() {
-            super.visitVarInsn(Opcodes.ALOAD, 0);
-            Rules.hook(isCollection ? "SiteHooks.insideCollection" : "SiteHooks.insideObject")
-                    .emitCall(mv, "(Ljava/lang/Object;)V");
-        }
     }
 }

@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Set;
+import java.util.Spliterator;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -43,33 +45,45 @@ final class CollectionViews {
     }
 
     private static Object follow(Guest guest, Object object, boolean passesGuards) {
-        if (object.getClass().getClassLoader() != null || !holdsElements(object.getClass())) {
-            return object;
+        Object underlying = underlying(guest, object, passesGuards);
+        return underlying == null ? object : follow(guest, underlying, passesGuards);
+    }
+
+    /** Returns the collection to which an object delegates directly, or null if there is none. */
+    static @Nullable Object underlying(Guest guest, Object object) {
+        return underlying(guest, object, /* passesGuards= */ true);
+    }
+
+    private static @Nullable Object underlying(Guest guest, Object object, boolean passesGuards) {
+        if (!holdsElements(object.getClass())) {
+            return null;
         }
         guest.inside = true;
         Delegation delegation = DELEGATIONS.get(object.getClass());
         guest.inside = false;
-        Object underlying = delegation.offset == NO_FIELD || (delegation.isGuard && !passesGuards)
+        return delegation.offset == NO_FIELD || (delegation.isGuard && !passesGuards)
                 ? null
                 : Guest.UNSAFE.getReference(object, delegation.offset);
-        return underlying == null ? object : follow(guest, underlying, passesGuards);
     }
 
     private static boolean holdsElements(Class<?> type) {
         return Collection.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type)
-                || Iterator.class.isAssignableFrom(type);
+                || Iterator.class.isAssignableFrom(type)
+                || Spliterator.class.isAssignableFrom(type);
     }
 
     /** A view keeps its collection in a final field, whereas a collection caches its views in other fields. */
     private static long offsetIn(Class<?> type) {
         if (HashSet.class.isAssignableFrom(type)) {
             return Guest.UNSAFE.objectFieldOffset(HashSet.class, "map");
-        } else if (type == TreeSet.class) {
+        } else if (TreeSet.class.isAssignableFrom(type)) {
             return Guest.UNSAFE.objectFieldOffset(TreeSet.class, "m");
         }
-        for (@Nullable Class<?> at = type; at != null && at.getName().indexOf('$') > 0; at = at.getSuperclass()) {
-            for (Field field : at.getDeclaredFields()) {
+        for (@Nullable Class<?> at = type; at != null; at = at.getSuperclass()) {
+            boolean mayDelegate =
+                    at.getClassLoader() == null && (at.getName().indexOf('$') > 0 || Set.class.isAssignableFrom(at));
+            for (Field field : mayDelegate ? at.getDeclaredFields() : new Field[0]) {
                 int modifiers = field.getModifiers();
                 if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && holdsElements(field.getType())) {
                     return Guest.UNSAFE.objectFieldOffset(field);

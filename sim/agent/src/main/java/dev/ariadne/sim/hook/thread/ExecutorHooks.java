@@ -33,6 +33,7 @@ public final class ExecutorHooks {
         Listener listener = listenerFor(task);
         if (listener != null) {
             listener.scheduled(typeOf(task));
+            Guest.required().schedulesPeriodicTask();
         }
     }
 

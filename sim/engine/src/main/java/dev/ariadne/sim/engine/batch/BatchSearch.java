@@ -111,6 +111,7 @@ final class BatchSearch {
             results.crashSummary = sources.crashSummary();
             recordOmissions();
             recordCoverage();
+            results.test.addSchedules(sources.smallTest);
             results.test.unrepeated = sources.saved.unrepeated();
             results.complete(
                     /* isWhole= */ results.omissions.isEmpty()

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import com.google.common.base.Suppliers;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Search;
@@ -17,18 +18,19 @@ import dev.ariadne.sim.option.SimOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The search of an ordinary test: its seeds, followed by the thread schedules that a batch would add. The caller performs one run at a time. */
 public final class SerialSearch {
-    private final SmallTestSchedules smallTest = new SmallTestSchedules(/* addsSeeds= */ true);
+    private final SmallTestSchedules smallTest;
     private final RunModifier runs;
     private final Search search;
-    private final Deadline deadline;
-    private boolean isCutShort;
+    private final Supplier<Deadline> deadline;
 
-    /** @param deadline ends the additional runs, but not the seeds */
-    public SerialSearch(Runner runner, Options options, List<Long> seeds, Deadline deadline) {
-        this.deadline = deadline;
+    /** @param deadline is called before the first additional run; its result ends those runs, but not the seeds */
+    public SerialSearch(Runner runner, Options options, List<Long> seeds, Supplier<Deadline> deadline) {
+        this.deadline = Suppliers.memoize(deadline::get);
+        smallTest = new SmallTestSchedules(!options.hasDeadline());
         SeedSupply supply = new SeedSupply(seeds);
         List<Scheduler.Source> sources = new ArrayList<>(List.of(new RandomFaults(supply, seeds.size(), 0)));
         if (options.isOn(SimOption.DATA_RACES, true)) {
@@ -44,8 +46,7 @@ public final class SerialSearch {
     /** Returns the next run. Its result must be passed to {@link #ended}. */
     public Optional<RunSpec> next() {
         Optional<RunSpec> next = search.peek();
-        isCutShort = next.isPresent() && isAdditional() && deadline.hasPassed();
-        return isCutShort ? Optional.empty() : next;
+        return next.filter(any -> !isAdditional() || !deadline.get().hasPassed());
     }
 
     /** Returns whether the run that {@link #next} has returned is not one of the test's seeds. */
@@ -57,13 +58,8 @@ public final class SerialSearch {
         search.deliver(run);
     }
 
-    /** Names the schedules that the search has omitted. */
-    public void addOmissionsTo(NotChecked notChecked) {
-        if (isCutShort) {
-            notChecked.addOmission("Some thread schedules did not run, because the time limit was reached.");
-        } else if (smallTest.isTooLarge()) {
-            notChecked.addOmission("The test is too large for a search of its thread schedules. A seedCount of "
-                    + ThreadSchedules.SEEDS_PER_DATA_RACE_RUN + " or more adds some.");
-        }
+    /** Adds to the results how complete the search has been. */
+    public void reportTo(TestResults results) {
+        results.addSchedules(smallTest);
     }
 }

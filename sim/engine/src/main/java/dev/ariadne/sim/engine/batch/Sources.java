@@ -38,12 +38,13 @@ final class Sources {
     /** The reason why the batch has neither a sweep nor dense runs, or null if it has them. */
     final @Nullable String sweepObstacle;
 
-    final SmallTestSchedules smallTest = new SmallTestSchedules(/* addsSeeds= */ false);
+    final SmallTestSchedules smallTest;
 
     private final @Nullable DiskCallCrashes crashes;
 
     Sources(SeedBatch batch, SweepProgress resumed) {
         Options options = batch.options;
+        smallTest = new SmallTestSchedules(!options.hasDeadline());
 
         SeedSelection selection = batch.selection;
         SeedSupply seeds = new SeedSupply(selection.seeds());

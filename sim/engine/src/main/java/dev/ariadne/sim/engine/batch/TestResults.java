@@ -17,6 +17,7 @@ import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Skipped;
 import dev.ariadne.sim.engine.run.Runner;
+import dev.ariadne.sim.engine.search.source.SmallTestSchedules;
 import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.TestMachine;
@@ -64,6 +65,7 @@ public final class TestResults {
 
     private final Runner runner;
     private final TreeMap<Long, RuntimeException> assumptions = new TreeMap<>();
+    private Optional<String> completeness = Optional.empty();
     private int runs;
     private boolean hasFailedRun;
 
@@ -147,6 +149,11 @@ public final class TestResults {
         }
     }
 
+    void addSchedules(SmallTestSchedules search) {
+        completeness = search.completeness();
+        search.omissions().forEach(notChecked::addOmission);
+    }
+
     /** Returns whether the runs so far have missed something that another seed might reach: a fault, a successful operation or a check. */
     public boolean needsMoreSeeds(Demand demand) {
         return coverage.lacksFaults()
@@ -225,7 +232,8 @@ public final class TestResults {
 
     /** Returns a phrase such as "20 seeds passed". */
     public String passed() {
-        return count(seedsRun - skippedRuns) + " passed";
+        return count(seedsRun - skippedRuns) + " passed"
+                + completeness.map(all -> ", including " + all).orElse("");
     }
 
     /** Returns the lines for the console: the changes of the accepted file, the gaps and the findings. */

@@ -78,7 +78,8 @@ public final class SeedRunner extends Runner {
 
     /** The seed decides for a random run, so that the seed replays it. Seed 1 is not sampled, because it is usually the warm-up. */
     private static boolean detectsRaces(RunSpec spec, Schedule schedule) {
-        return spec.isNewSeed() && (schedule.searchesDataRaces() || Math.floorMod(spec.seed(), RaceCheck.ONE_IN) == 2);
+        return spec.isNewSeed()
+                && (schedule.strategies.searchesDataRaces() || Math.floorMod(spec.seed(), RaceCheck.ONE_IN) == 2);
     }
 
     private static String purposeOf(RunSpec spec) {

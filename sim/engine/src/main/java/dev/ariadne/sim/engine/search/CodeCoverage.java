@@ -44,8 +44,10 @@ final class CodeCoverage {
             ran.add(type == null ? keyOf(line) : keyOf(new Clause(line, type)));
         });
         run.schedule()
-                .reachedClasses()
-                .filter(name -> !frameworks.contain(name) || run.schedule().isOwn(name))
+                .reachedSites()
+                .filter(site ->
+                        site.isOwn() || !frameworks.contain(site.code().frame().getClassName()))
+                .map(site -> site.code().frame().getClassName())
                 .forEach(usedClasses::add);
         usedClasses.addAll(run.inventory().entryClasses());
         classPath.addAll(run.inventory().files());

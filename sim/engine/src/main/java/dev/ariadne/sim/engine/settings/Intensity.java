@@ -96,13 +96,13 @@ public record Intensity(
             sim.interleaveFields();
         }
         if (searchesDataRaces && hasMachines) {
-            Simulator.of(sim).schedule().searchDataRaces();
+            Simulator.of(sim).schedule().strategies.searchDataRaces();
         }
         if (lags) {
-            Simulator.of(sim).schedule().lagBehindSleepers();
+            Simulator.of(sim).schedule().strategies.lagBehindSleepers();
         }
         if (!wakesUp) {
-            Simulator.of(sim).schedule().omitWakeUps();
+            Simulator.of(sim).schedule().strategies.omitWakeUps();
         }
         if (!preempts) {
             Simulator.of(sim).schedule().use(Scheduling.PLANNED);

@@ -111,7 +111,10 @@ public final class OptionCheck {
                 .filter(option -> option != SimOption.ALL && !kind.scopes.contains(option.scope))
                 .filter(option -> !(kind == TestKind.EXISTING && option == SimOption.VARY))
                 .filter(option -> !(kind == TestKind.ON_MACHINE
-                        && (option == SimOption.ACCEPT || option == SimOption.PLAN || option == SimOption.SHRINK)))
+                        && (option == SimOption.ACCEPT
+                                || option == SimOption.PLAN
+                                || option == SimOption.SHRINK
+                                || DEADLINES.contains(option))))
                 .filter(option -> !(runsExistingTests && option.scope == Scope.EXISTING_TESTS))
                 .filter(option -> options.get(option).isPresent())
                 .map(option -> option + " has no effect on the tests that run with " + kind.label + ". It applies to "

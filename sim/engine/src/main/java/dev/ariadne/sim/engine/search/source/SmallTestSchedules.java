@@ -3,83 +3,68 @@ package dev.ariadne.sim.engine.search.source;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.schedule.Alternatives;
-import dev.ariadne.sim.schedule.Alternatives.Alternative;
-import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.ScheduleCost;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches the schedules of a test that has threads but no faults, within a budget of counted work. A small test first gets all schedules with few
- * switches: the search begins with a run that has none, and adds each of that run's {@link Alternatives}. Each of these runs is an ordinary plan, so
- * it needs hardly any shrinking. A test with few seeds of its own then gets random schedules, which also switch inside libraries.
+ * Searches the schedules of a test that has threads but no faults. A {@link ScheduleEnumeration} shares a budget of counted work with random schedules,
+ * which have many switches, and half of which have thread priorities.
  */
 public final class SmallTestSchedules implements Scheduler.Source {
-    /** This much work takes about half a CPU-second. A higher value slows every correct test down, and {@code SmallTestSearchTest} shows the misses of a lower one. */
-    private static final long BUDGET = 1_200_000;
+    /** This much work permits about 300 short runs, which take up to three CPU-seconds. A higher value slows every correct test down, and {@code SmallTestSearchTest} shows the misses of a lower one. */
+    private static final long BUDGET = 1_400_000;
 
-    /** The set-up of a run costs as much as this work. */
+    /** The search also ends when the setups and the static initializers of its runs have taken this many budgets. */
+    private static final int SETUP_BUDGETS = 2;
+
+    /** The start and the end of a run cost as much as this work. */
     private static final long RUN_COST = 4_000;
 
-    /** The pass of an access site costs less than a switch point by this factor, and so does an iteration of a long loop. */
-    private static final int ACCESSES_PER_UNIT = 8;
+    /** The random schedules get one part in this many of the work, once the enumeration has had a head start of one such part of the budget. */
+    private static final int RANDOM_SHARE = 4;
 
-    /** The enumeration leaves the rest of the budget to the random schedules. */
-    private static final int ENUMERATED_PERCENT = 75;
-
-    /** If the budget has room for fewer runs, random schedules find more, because each of them has many switches. */
+    /** If the budget has room for fewer runs, random schedules find more. */
     private static final int ENUMERATED_MIN = 20;
 
-    /** A test gets at least one random schedule unless one of its runs costs more than this many budgets. */
-    private static final int LARGE_TEST_BUDGETS = 2;
+    /** After a complete enumeration, most random schedules are repetitions. A few of them still find races with I/O. */
+    private static final int RANDOM_AFTER_ALL = 12;
 
-    /**
-     * A plan that the search has yet to run.
-     *
-     * @param switches the lines of the run that has suggested the last switch
-     * @param rank grows with the number of switches, and is higher for those that seldom reveal a bug
-     */
-    private record Candidate(
-            List<TimedFault> switches, @Nullable Alternative last, int rank, int number) {}
+    /** A test gets at least one random schedule unless one of its runs costs more than the budget. */
+    private static final long RUN_COST_MAX = BUDGET;
 
-    private final boolean addsSeeds;
-    private final Queue<Candidate> candidates =
-            new PriorityQueue<>(Comparator.comparingInt(Candidate::rank).thenComparingInt(Candidate::number));
-    private final Map<RunSpec, Candidate> enumerating = new LinkedHashMap<>();
+    private final boolean hasBudget;
     private final Set<RunSpec> sampling = new LinkedHashSet<>();
-    private final Set<Long> signatures = new LinkedHashSet<>();
 
-    /** The plan of the first run that had concurrent code. */
-    private @Nullable Plan first;
+    /** Null until a run has had concurrent code. */
+    private @Nullable ScheduleEnumeration enumeration;
 
+    private long firstSeed;
     private boolean isOver;
     private boolean isTooLarge;
-    private int suggested;
-    private int seeds;
+    private boolean enumerates;
+    private int randomRuns;
+    private int running;
     private long spent;
+    private long spentOnRandom;
+    private long spentOnSetups;
     private long latestCost;
 
-    /** @param addsSeeds whether random schedules follow the enumeration */
-    public SmallTestSchedules(boolean addsSeeds) {
-        this.addsSeeds = addsSeeds;
+    /** @param hasBudget false if a deadline ends the search instead */
+    public SmallTestSchedules(boolean hasBudget) {
+        this.hasBudget = hasBudget;
     }
 
+    /** A search without a budget must leave turns for the test's seeds. */
     @Override
     public double weight() {
-        return FIRST;
+        return isWithinBudget() ? FIRST : 1;
     }
 
     @Override
@@ -89,66 +74,52 @@ public final class SmallTestSchedules implements Scheduler.Source {
 
     @Override
     public boolean learns() {
-        return !isOver && (first == null || enumerates());
+        return !isOver && (enumeration == null || (enumerates && enumeration.isOpen() && mayContinue()));
     }
 
-    private boolean enumerates() {
-        return latestCost * ENUMERATED_MIN <= BUDGET
-                && committed() < BUDGET * ENUMERATED_PERCENT / 100
-                && !(candidates.isEmpty() && enumerating.isEmpty());
+    private boolean isWithinBudget() {
+        return spent + latestCost * running < BUDGET && spentOnSetups < SETUP_BUDGETS * BUDGET;
     }
 
-    private long committed() {
-        return spent + latestCost * (enumerating.size() + sampling.size());
+    private boolean mayContinue() {
+        return !hasBudget || isWithinBudget();
     }
 
     @Override
     public Optional<RunSpec> next() {
-        if (isOver || first == null) {
-            return Optional.empty();
-        } else if (enumerates()) {
-            Plan plan = first;
-            return Optional.ofNullable(candidates.poll()).map(candidate -> begin(plan, candidate));
-        } else if (!addsSeeds || (seeds > 0 && (!sampling.isEmpty() || !hasRoomForSeed()))) {
+        if (isOver || enumeration == null || (randomRuns > 0 && !mayContinue())) {
             return Optional.empty();
         }
-        RunSpec run =
-                RunSpec.ofSeed(first.seed() + seeds++).searchingDataRaces().withShortHolds();
-        sampling.add(run);
-        return Optional.of(run);
-    }
-
-    /** A test whose enumeration is complete does not get the remaining budget, because most of its random schedules would be repetitions. */
-    private boolean hasRoomForSeed() {
-        return committed() < BUDGET && seeds * RUN_COST < BUDGET * (100 - ENUMERATED_PERCENT) / 200;
-    }
-
-    private RunSpec begin(Plan plan, Candidate candidate) {
-        List<TimedFault> switches = new ArrayList<>(candidate.switches);
-        if (candidate.last != null) {
-            candidate.last.changes().forEach(change -> switches.add(Switches.toLine(change)));
+        boolean isRandomDue =
+                !mayContinue() || (RANDOM_SHARE * spentOnRandom < spent - BUDGET / RANDOM_SHARE && sampling.isEmpty());
+        boolean isEnumerating = enumerates && !isRandomDue;
+        Optional<RunSpec> next = isEnumerating ? enumeration.next() : Optional.empty();
+        if (next.isEmpty()
+                && !(isEnumerating && enumeration.isOpen())
+                && (randomRuns < RANDOM_AFTER_ALL || enumeration.completeUpTo().isPresent())) {
+            RunSpec run =
+                    RunSpec.ofSeed(firstSeed + randomRuns).searchingDataRaces().withShortHolds();
+            next = Optional.of(randomRuns++ / 2 % 2 == 0 ? run : run.withPriorities()); // odd and even seeds differ
+            sampling.add(next.get());
         }
-        RunSpec run = RunSpec.replaying(Switches.withOnly(plan, switches))
-                .searchingDataRaces()
-                .withRaceDetector();
-        enumerating.put(run, candidate);
-        return run;
+        running += next.isPresent() ? 1 : 0;
+        return next;
     }
 
     @Override
     public void ended(RunSpec spec, RunResult run) {
-        Candidate candidate = enumerating.remove(spec);
-        boolean isOwn = sampling.remove(spec) || candidate != null;
+        boolean isRandom = sampling.remove(spec);
         if (!(run instanceof Ended ended)) {
             isOver = true; // each further run could take the whole time limit too
-        } else if (isOwn) {
-            latestCost = costOf(ended);
+        } else if (enumeration != null && (isRandom || enumeration.isRunning(spec))) {
+            ScheduleCost cost = Simulator.of(ended.sim()).schedule().cost();
+            running--;
+            latestCost = RUN_COST + cost.concurrent();
             spent += latestCost;
-            if (candidate != null && run.hasReturned()) {
-                addAlternatives(
-                        spec, candidate, Simulator.of(ended.sim()).schedule().alternatives());
-            }
-        } else if (first == null && !isOver && !(run instanceof RunResult.Skipped)) {
+            spentOnRandom += isRandom ? latestCost : 0;
+            spentOnSetups += cost.total() - cost.concurrent();
+            enumeration.ended(spec, Simulator.of(ended.sim()).schedule(), run.hasReturned());
+        } else if (enumeration == null && !isOver && !(run instanceof RunResult.Skipped)) {
             examine(ended);
         }
     }
@@ -160,46 +131,56 @@ public final class SmallTestSchedules implements Scheduler.Source {
 
     private void examine(Ended run) {
         Simulator simulator = Simulator.of(run.sim());
-        boolean isConcurrent = simulator.schedule().hasConcurrentOwnCode();
-        latestCost = costOf(run);
-        isTooLarge = isConcurrent && latestCost > LARGE_TEST_BUDGETS * BUDGET;
-        isOver = !isConcurrent
-                || isTooLarge
-                || simulator.requiresFaults()
-                || simulator.hasWorkloads()
-                || !run.plan().faults().isEmpty();
+        ScheduleCost cost = simulator.schedule().cost();
+        latestCost = RUN_COST + cost.concurrent();
+        boolean suits = simulator.schedule().hasConcurrentOwnCode()
+                && !simulator.requiresFaults()
+                && !simulator.hasWorkloads()
+                && run.plan().faults().isEmpty();
+        isTooLarge = suits && hasBudget && (cost.concurrent() > RUN_COST_MAX || cost.total() > SETUP_BUDGETS * BUDGET);
+        isOver = !suits || isTooLarge;
         if (!isOver) {
-            first = run.plan();
-            candidates.add(new Candidate(List.of(), null, 0, suggested++));
+            firstSeed = run.plan().seed();
+            enumerates = !hasBudget || latestCost * ENUMERATED_MIN <= BUDGET;
+            enumeration = new ScheduleEnumeration(run.plan());
         }
     }
 
-    private static long costOf(Ended run) {
-        Simulator simulator = Simulator.of(run.sim());
-        Schedule schedule = simulator.schedule();
-        long accesses = schedule.accessPasses();
-        return RUN_COST
-                + simulator.work()
-                - accesses
-                + Math.max(accesses, schedule.loopIterations()) / ACCESSES_PER_UNIT;
-    }
-
-    private void addAlternatives(RunSpec run, Candidate parent, Alternatives found) {
-        if (signatures.add(found.signature())) {
-            for (Alternative each : found.list()) {
-                candidates.add(new Candidate(run.given().faults(), each, parent.rank + rankOf(each), suggested++));
-            }
+    /** Returns a phrase such as "all schedules with up to 2 switches", if the search has been that complete. */
+    public Optional<String> completeness() {
+        OptionalInt switches = enumeration == null ? OptionalInt.of(0) : enumeration.completeUpTo();
+        if (switches.isEmpty()) {
+            return Optional.of("all orders of the conflicting steps");
         }
+        return Optional.of("all schedules with up to " + switches(switches.getAsInt()))
+                .filter(any -> switches.getAsInt() > 0);
     }
 
-    /** A race that a hold can show must not be found through a stale read, whose report would suggest the wrong remedy. */
-    private static int rankOf(Alternative alternative) {
-        int doublings = Integer.SIZE - Integer.numberOfLeadingZeros(alternative.repetition());
-        return (alternative.isRace() ? 2 : 3) + doublings;
+    private static String switches(int count) {
+        return count + (count == 1 ? " switch" : " switches");
     }
 
-    /** Returns whether the test has concurrent code, but is too costly for any further schedule. */
-    public boolean isTooLarge() {
-        return isTooLarge;
+    /** Returns a sentence about each kind of schedule that the search has omitted. */
+    public List<String> omissions() {
+        List<String> omissions = new ArrayList<>();
+        String remedy = " -Dsim.cpu=1m continues the search.";
+        if (isTooLarge) {
+            omissions.add("The test is too large for a search of its thread schedules." + remedy);
+        } else if (enumeration != null && enumeration.completeUpTo().isPresent()) {
+            int switches = Math.max(1, enumeration.completeUpTo().getAsInt() + 1);
+            String omitted = "Some schedules with " + switches(switches);
+            omissions.add(
+                    hasBudget && !isWithinBudget()
+                            ? omitted + " did not run, because the budget ended the search." + remedy
+                            : omitted + " did not run, because "
+                                    + (enumeration.isOpen()
+                                            ? "the time was up."
+                                            : "a run was too long or ended early."));
+        }
+        if (enumeration != null && enumeration.dependsOnTiming()) {
+            omissions.add(
+                    "No periodic task ran during a call of the test's thread, because the test fails if that thread is slow.");
+        }
+        return omissions;
     }
 }

@@ -1,0 +1,119 @@
+package dev.ariadne.sim.thread;
+
+import dev.ariadne.sim.library.TestLibraries;
+import dev.ariadne.sim.schedule.Site;
+import dev.ariadne.sim.schedule.StallEffects;
+import dev.ariadne.sim.schedule.TimerRaces;
+import dev.ariadne.sim.schedule.TimerRaces.Owner;
+import java.lang.StackWalker.StackFrame;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Distinguishes the waits and clock readings of a test from those of the code under test, in a run whose threads may stall. */
+final class TestTiming {
+    private static final StackWalker WALKER = StackWalker.getInstance();
+
+    /** Each reading takes a stack walk. A test that measures a duration reads the clock less often. */
+    private static final int READINGS_MAX = 2_000;
+
+    private final Threads threads;
+    private final TimerRaces timers;
+    private final StallEffects effects;
+    private int readings;
+
+    boolean hasPeriodicTask;
+
+    /** A timed wait that has begun. */
+    record Begun(TimerRaces.Wait record, long begin, boolean isOfTest) {}
+
+    TestTiming(Threads threads) {
+        this.threads = threads;
+        effects = threads.schedule.stallEffects;
+        timers = threads.schedule.alternatives().timers;
+        timers.watch(threads.host.id(), threads.owner::isBesideEntryClass);
+    }
+
+    /** Returns null if the wait is irrelevant. */
+    @Nullable
+    Begun waitBegins(SimThread thread, long nanos) {
+        if (!timers.hasCapacity() && !effects.hasStall()) {
+            return null;
+        }
+        return SimThread.simulate(() -> {
+            long now = threads.host.worldNow();
+            Owner owner = ownerOfCall();
+            TimerRaces.Wait wait = new TimerRaces.Wait(thread.number(), now, nanos, owner);
+            if (timers.hasCapacity()) {
+                timers.add(wait);
+            }
+            return new Begun(wait, now, owner == Owner.TEST);
+        });
+    }
+
+    /** A single task that the test schedules itself is like a wait of the test, unless it is the timeout of a future. */
+    void taskDelayed(long nanos) {
+        SimThread.simulate(() -> {
+            boolean isPlainTask =
+                    WALKER.walk(frames -> frames.takeWhile(frame -> !Stacks.isOfProgram(frame.toStackTraceElement()))
+                            .noneMatch(frame -> frame.getClassName().startsWith(CompletableFuture.class.getName())
+                                    || frame.getMethodName().contains("Fixed")));
+            if (isPlainTask && timers.hasCapacity() && ownerOfCall() == Owner.TEST) {
+                timers.add(new TimerRaces.Wait(0, threads.host.worldNow(), nanos, Owner.TEST));
+            }
+        });
+    }
+
+    void waitEnded(Begun wait, boolean timedOut) {
+        wait.record.ended(threads.host.worldNow(), timedOut);
+        if (timedOut && wait.isOfTest) {
+            effects.testWaitExpired(wait.begin);
+        }
+    }
+
+    void readsClock() {
+        if (effects.hasStall()
+                && !effects.breakTest()
+                && (++readings > READINGS_MAX || SimThread.simulate(this::isReadByTest))) {
+            effects.testReadsClock();
+        }
+    }
+
+    /** The JDK reads the clock whenever it waits, and a test framework reads it for each test. */
+    private boolean isReadByTest() {
+        List<String> callers = WALKER.walk(frames -> frames.map(StackFrame::getClassName)
+                .filter(name -> !name.startsWith("dev.ariadne.sim.")
+                        && !name.startsWith("java.time.")
+                        && !name.startsWith("java.lang.")
+                        && !name.equals("java.util.Date"))
+                .dropWhile(TestLibraries::measuresTime)
+                .limit(1)
+                .toList());
+        return callers.stream().anyMatch(threads.owner::isBesideEntryClass);
+    }
+
+    void stalls(SimThread thread, Site site, long nanos) {
+        boolean isOfTest = thread.number() == TimerRaces.TEST_THREAD
+                && SimThread.simulate(() ->
+                        threads.owner.isBesideEntryClass(site.code().frame().getClassName()));
+        effects.stalled(threads.host.worldNow(), nanos, isOfTest);
+    }
+
+    private Owner ownerOfCall() {
+        List<StackTraceElement> callers = WALKER.walk(frames -> frames.map(StackFrame::toStackTraceElement)
+                .filter(Stacks::isOfProgram)
+                .limit(40)
+                .toList());
+        for (int i = 0; i < callers.size(); i++) {
+            String type = callers.get(i).getClassName();
+            if (TestLibraries.waitsForTest(type)) {
+                return Owner.TEST;
+            } else if (threads.owner.isBesideEntryClass(type)) {
+                return i == 0 ? Owner.TEST : Owner.CALL_OF_TEST;
+            } else if (threads.owner.isUserClass(type)) {
+                return Owner.CODE_UNDER_TEST;
+            }
+        }
+        return callers.isEmpty() && hasPeriodicTask ? Owner.PERIODIC_TASK : Owner.CODE_UNDER_TEST;
+    }
+}

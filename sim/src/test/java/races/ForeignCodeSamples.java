@@ -1,0 +1,206 @@
+package races;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.google.common.io.CountingOutputStream;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.MoreExecutors;
+import dev.ariadne.sim.junit.OnMachine;
+import dev.ariadne.sim.workload.Concurrently;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
+/** The tests that {@link ForeignCodeSearchTest} launches. */
+@EnabledIf(Launches.IS_LAUNCHED)
+@OnMachine
+@SuppressWarnings("FutureReturnValueIgnored")
+class ForeignCodeSamples {
+    @Test
+    void fieldOfLibrary() throws Exception {
+        var counter = new CountingOutputStream(OutputStream.nullOutputStream());
+        Concurrently.run(() -> counter.write(1), () -> counter.write(2));
+        assertThat(counter.getCount()).as("bytes").isEqualTo(2);
+    }
+
+    @Test
+    void collectionAsArgument() throws Exception {
+        Map<Integer, String> names = new HashMap<>(Map.of(1, "one", 2, "two"));
+        Concurrently.run(
+                () -> names.put(3, "three"),
+                () -> assertThat(new TreeMap<>(names).size()).isPositive());
+    }
+
+    @Test
+    void streamOfSynchronizedList() throws Exception {
+        List<Integer> numbers = Collections.synchronizedList(new ArrayList<>(List.of(1, 2)));
+        Concurrently.run(() -> numbers.add(3), () -> numbers.stream().forEach(number -> {}));
+    }
+
+    @Test
+    void monitorsInsideJdk() throws Exception {
+        List<Integer> left = Collections.synchronizedList(new ArrayList<>(List.of(1)));
+        List<Integer> right = Collections.synchronizedList(new ArrayList<>(List.of(2)));
+        Concurrently.run(() -> left.addAll(right), () -> right.addAll(left));
+    }
+
+    @Test
+    void bulkUpdate() throws Exception {
+        Map<String, Integer> range = new ConcurrentHashMap<>();
+        Concurrently.run(
+                () -> range.putAll(new TreeMap<>(Map.of("from", 1, "to", 2))),
+                () -> assertThat(!range.containsKey("from") || range.containsKey("to"))
+                        .as("whole")
+                        .isTrue());
+    }
+
+    @Test
+    void repeatedFunction() throws Exception {
+        var value = new AtomicInteger();
+        List<Integer> seen = new CopyOnWriteArrayList<>();
+        Concurrently.run(value::incrementAndGet, () -> value.updateAndGet(old -> seen.add(old) ? old + 1 : old));
+        assertThat(seen).as("calls").hasSize(1);
+    }
+
+    @Test
+    @SuppressWarnings("serial")
+    void inheritedAtomic() throws Exception {
+        var value = new AtomicInteger() {};
+        Concurrently.run(() -> value.set(value.get() + 1), () -> value.set(value.get() + 1));
+        assertThat(value.get()).as("sum").isEqualTo(2);
+    }
+
+    @Test
+    void periodicTask() throws Exception {
+        Queue<Integer> waiting = new ConcurrentLinkedQueue<>();
+        List<Integer> sent = new CopyOnWriteArrayList<>();
+        Runnable flush = () -> {
+            sent.addAll(waiting);
+            waiting.clear();
+        };
+        var timer = Executors.newSingleThreadScheduledExecutor();
+        timer.scheduleWithFixedDelay(flush, 500, 500, MILLISECONDS);
+        Thread.sleep(1);
+        waiting.add(1);
+        timer.shutdown();
+        assertThat(timer.awaitTermination(5, SECONDS)).isTrue();
+        flush.run();
+        assertThat(sent).as("sent").hasSize(1);
+    }
+
+    private static int chargeWithRetry(boolean isIdempotent) throws InterruptedException {
+        var pool = Executors.newCachedThreadPool();
+        var charges = new AtomicInteger();
+        Runnable charge = () -> charges.updateAndGet(old -> isIdempotent ? 1 : old + 1);
+        CompletableFuture.runAsync(charge, pool)
+                .orTimeout(300, MILLISECONDS)
+                .exceptionallyCompose(timeout -> CompletableFuture.runAsync(charge, pool))
+                .join();
+        pool.shutdown();
+        assertThat(pool.awaitTermination(5, SECONDS)).isTrue();
+        return charges.get();
+    }
+
+    @Test
+    void retryAfterTimeout() throws Exception {
+        assertThat(chargeWithRetry(false)).as("charges").isEqualTo(1);
+    }
+
+    @Test
+    void swallowedAssertion() {
+        Runnable check = () -> assertThat("a").isEqualTo("b");
+        var unused = Futures.submit(check, MoreExecutors.directExecutor());
+    }
+
+    // The remaining tests are correct.
+
+    @Test
+    void idempotentRetry() throws Exception {
+        assertThat(chargeWithRetry(true)).isEqualTo(1);
+    }
+
+    @Test
+    void timeoutReachesTest() {
+        var done = new AtomicBoolean();
+        CompletableFuture.runAsync(() -> done.set(true))
+                .orTimeout(100, MILLISECONDS)
+                .join();
+        assertThat(done).isTrue();
+    }
+
+    @Test
+    void testWaitsForLessThanTimeout() throws Exception {
+        var done = new CountDownLatch(1);
+        CompletableFuture.runAsync(done::countDown).orTimeout(300, MILLISECONDS);
+        assertThat(done.await(100, MILLISECONDS)).isTrue();
+    }
+
+    @Test
+    void wrappedTimeout() {
+        var done = new AtomicBoolean();
+        assertDoesNotThrow(() -> CompletableFuture.runAsync(() -> done.set(true))
+                .orTimeout(100, MILLISECONDS)
+                .join());
+    }
+
+    @Test
+    void testSchedulesItsCheck() throws Exception {
+        var done = new AtomicBoolean();
+        var timer = Executors.newSingleThreadScheduledExecutor();
+        var seen = timer.schedule(done::get, 500, MILLISECONDS);
+        CompletableFuture.runAsync(() -> done.set(true));
+        assertThat(seen.get()).isTrue();
+        timer.shutdown();
+    }
+
+    @Test
+    void testMeasuresTime() {
+        long start = System.nanoTime();
+        var done = new AtomicBoolean();
+        CompletableFuture.runAsync(() -> done.set(true))
+                .completeOnTimeout(null, 300, MILLISECONDS)
+                .join();
+        assertThat(System.nanoTime() - start).isLessThan(100_000_000);
+    }
+
+    @Test
+    void testCountsPeriods() throws Exception {
+        var ticks = new AtomicInteger();
+        var timer = Executors.newSingleThreadScheduledExecutor();
+        timer.scheduleAtFixedRate(ticks::incrementAndGet, 100, 100, MILLISECONDS);
+        Thread.sleep(250);
+        assertThat(ticks.get()).isEqualTo(2);
+        timer.shutdown();
+    }
+
+    @Test
+    void manySchedules() throws Exception {
+        Map<Integer, Integer> counts = new ConcurrentHashMap<>();
+        Runnable count = () -> {
+            for (int i = 0; i < 6; i++) {
+                counts.merge(i % 2, 1, Integer::sum);
+            }
+        };
+        Concurrently.run(count::run, count::run, count::run);
+        assertThat(counts).containsEntry(0, 9);
+    }
+}

@@ -1,0 +1,67 @@
+package races;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import searching.Launches;
+
+/** Checks that the default search reaches into libraries, into the JDK and across timers. */
+@Tag("live")
+@Tag("rotated")
+class ForeignCodeSearchTest {
+    private static final Launches SAMPLES = new Launches(ForeignCodeSamples.class);
+
+    @ParameterizedTest
+    @CsvSource({
+        "fieldOfLibrary, [bytes]",
+        "collectionAsArgument, ConcurrentModificationException",
+        "streamOfSynchronizedList, ConcurrentModificationException",
+        "monitorsInsideJdk, Deadlock",
+        "bulkUpdate, [whole]",
+        "repeatedFunction, [calls]",
+        "inheritedAtomic, [sum]",
+        "periodicTask, [sent]",
+        "retryAfterTimeout, [charges]",
+        "swallowedAssertion, Swallowed assertion"
+    })
+    void bug_is_found(String test, String symptom) {
+        assertThat(SAMPLES.report(test, "shrink=0")).contains(symptom);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retryAfterTimeout", "collectionAsArgument"})
+    void shrunk_plan_replays_with_its_hash(String test) {
+        String report = SAMPLES.report(test);
+        String plan = System.getProperty("ariadne.top") + "/" + Launches.find("-Dsim.plan=(\\S+)", report);
+
+        assertThat(SAMPLES.report(test, "plan=" + plan, "dataRaces=false"))
+                .contains(Launches.find("(hash \\w+)", report));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "idempotentRetry",
+                "timeoutReachesTest",
+                "wrappedTimeout",
+                "testSchedulesItsCheck",
+                "testWaitsForLessThanTimeout",
+                "testMeasuresTime",
+                "testCountsPeriods"
+            })
+    void stalls_fail_no_correct_test(String test) {
+        assertThat(SmallTestSearchTest.outputOfPassing(SAMPLES, test)).contains("schedules passed");
+    }
+
+    @Test
+    void pass_says_how_complete_it_is() {
+        assertThat(SmallTestSearchTest.outputOfPassing(SAMPLES, "manySchedules"))
+                .contains(
+                        "including all schedules with up to 1 switch",
+                        "2 switches did not run, because the budget ended");
+    }
+}
