@@ -99,7 +99,7 @@ public final class Node implements Booted {
                 leaseUntil = m.number() + Master.LEASE;
                 configure(Config.of(m.epoch(), m.text()));
             }
-        } else if (m.epoch() == config.epoch() && !installing) {
+        } else if (m.epoch() == config.epoch() && m.epoch() > 0 && !installing) {
             if (m.kind() == PIECE) {
                 if (!synced() || m.number() > state.seq) {
                     transfer.receive(m.number(), m.text(), this::requestMissing, this::install);
@@ -111,7 +111,9 @@ public final class Node implements Booted {
     }
 
     private void configure(Config next) {
-        if (next.epoch() > config.epoch()) {
+        if (next.epoch() == 0 && (since > 0 || state.seq > 0)) {
+            throw host.halt("the master has lost its directory; restore it");
+        } else if (next.epoch() > config.epoch()) {
             transfer.reset();
         }
         config = next;

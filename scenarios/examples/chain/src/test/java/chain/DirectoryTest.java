@@ -1,5 +1,7 @@
 package chain;
 
+import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.process.SimProcess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,6 +31,17 @@ class DirectoryTest {
             assertEquals("v" + writes, chain.swap("k", null));
             assertEquals("v" + writes, chain.swap("k", "v" + ++writes));
         }
+    }
+
+    @SimTest(seeds = 1)
+    void members_stop_instead_of_following_a_master_without_its_directory(Sim sim) {
+        ScriptedChain chain = new ScriptedChain(sim, Server::boot);
+        chain.swap("k", "v");
+        EmptyDirectory.restartIn(sim, Master.ID);
+        sim.supervisor().crash(2, Crash.POWER_FAILURE);
+        sim.supervisor().start(2);
+        sim.runFor(ofSeconds(2));
+        assertEquals(SimProcess.State.DOWN, sim.supervisor().process(2).state());
     }
 
     @SimTest(seeds = 30)

@@ -38,7 +38,7 @@ class ChainExampleTest {
     void its_test_finds_reused_request_numbers(@TempDir Path directory) throws Exception {
         String session = "Long.parseLong(m.text()) << 32";
         String reused = "(long) host.incarnation() << 32";
-        assertThat(new ExampleProject("chain").firstFailure("chain.ChainTest", session, reused, directory))
+        assertThat(new ExampleProject("chain").unshrunkFailures("chain.ChainTest", session, reused, directory))
                 .anySatisfy(report -> assertThat(report).contains("not linearizable"));
     }
 

@@ -30,6 +30,11 @@ record ExampleProject(String name) {
         return failures(test, text, replacement, directory, Map.of());
     }
 
+    /** Like {@link #failures}, but does not shrink. */
+    List<String> unshrunkFailures(String test, String text, String replacement, Path directory) throws Exception {
+        return failures(test, text, replacement, directory, Map.of("sim.shrink", "0"));
+    }
+
     /** Like {@link #failures}, but stops at the first failing seed and does not shrink it, which costs much less. */
     List<String> firstFailure(String test, String text, String replacement, Path directory) throws Exception {
         return failures(test, text, replacement, directory, Map.of("sim.shrink", "0", "sim.failures", "1"));
