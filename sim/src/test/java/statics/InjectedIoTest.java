@@ -1,6 +1,5 @@
 package statics;
 
-import services.Runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
+import services.Runs;
 
 /** The test uses each class first, and the bytecode of those classes does not show that they write files. */
 class InjectedIoTest {

@@ -41,7 +41,11 @@ class SwallowedAssertionTest {
     }
 
     private static void submit(Sim sim, Runnable listener) {
-        sim.client("app", () -> assertThat(Futures.submit(listener, MoreExecutors.directExecutor()).isDone()).isTrue());
+        sim.client(
+                "app",
+                () -> assertThat(Futures.submit(listener, MoreExecutors.directExecutor())
+                                .isDone())
+                        .isTrue());
         sim.run();
     }
 
@@ -53,7 +57,9 @@ class SwallowedAssertionTest {
 
     @Test
     void error_that_the_test_throws_itself_is_reported_with_the_remedy_for_a_deliberate_one() {
-        assertThat(RUNS.failure("throwsByHand")).startsWith("Swallowed assertion").contains("throw another Error");
+        assertThat(RUNS.failure("throwsByHand"))
+                .startsWith("Swallowed assertion")
+                .contains("throw another Error");
     }
 
     @SimTest(seeds = 1)

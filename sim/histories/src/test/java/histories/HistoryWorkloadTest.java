@@ -1,15 +1,15 @@
 package histories;
 
-import dev.ariadne.checker.report.Linearizability;
-import dev.ariadne.checker.history.Recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
+import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Models;
+import dev.ariadne.checker.report.Linearizability;
 import dev.ariadne.host.Booted;
 import dev.ariadne.host.Host;
 import dev.ariadne.sim.disk.Crash;
@@ -442,7 +442,8 @@ class HistoryWorkloadTest {
 
         gaps.add(Sim.play(swapping, 2, Budget.USUAL, new Trace()));
         gaps.add(first);
-        assertThat(gaps.shortLines()).containsExactly("Not checked:", "  - In all checked histories, no write succeeded.");
+        assertThat(gaps.shortLines())
+                .containsExactly("Not checked:", "  - In all checked histories, no write succeeded.");
     }
 
     @Test

@@ -1,9 +1,5 @@
 package histories;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executors;
-import dev.ariadne.sim.machine.TestClasses;
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -20,6 +16,7 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.histories.Call;
 import dev.ariadne.sim.histories.HistoryWorkload;
+import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
@@ -33,9 +30,12 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,7 +122,8 @@ class MachineHistoryTest {
         return sim -> {
             TestClasses classes = TestClasses.of(CounterTest.class);
             Simulator.of(sim).atEnd(classes::close);
-            Object test = classes.find(CounterTest.class).getConstructor(List.class).newInstance(List.of(features));
+            Object test =
+                    classes.find(CounterTest.class).getConstructor(List.class).newInstance(List.of(features));
             ((Simulation) test).run(sim);
         };
     }
@@ -183,7 +184,9 @@ class MachineHistoryTest {
         Sim sim = play(counter("locked"), RunSpec.replaying(plan));
         assertThat(sim.violation()).isNull();
         assertThat(Simulator.of(sim).schedule().dense().orElseThrow().round()).isEqualTo(1);
-        assertThat(sim.world().now()).as("the end of the rounds and of the idle load").isGreaterThan(410_000_000_000L);
+        assertThat(sim.world().now())
+                .as("the end of the rounds and of the idle load")
+                .isGreaterThan(410_000_000_000L);
     }
 
     private static String reportOf(Simulation simulation, int seeds, Map<String, String> further) {
@@ -196,7 +199,9 @@ class MachineHistoryTest {
         Map<String, String> options = new HashMap<>(further);
         options.putAll(Map.of("sim.threads", "1", "sim.failures", "1"));
         SeedBatch batch = new SeedBatch(
-                runner, new Options(name -> Optional.ofNullable(options.get(name))), new BatchSettings(1, seeds, List.of(), /* sweep= */ true, false, false));
+                runner,
+                new Options(name -> Optional.ofNullable(options.get(name))),
+                new BatchSettings(1, seeds, List.of(), /* sweep= */ true, false, false));
         return catchThrowable(batch::check).getMessage();
     }
 
@@ -204,7 +209,8 @@ class MachineHistoryTest {
     @Tag("live")
     @Tag("rotated")
     void a_dense_run_finds_a_lost_update() {
-        assertThat(reportOf(counter(), 10, Map.of("sim.shrink", "0"))).contains("not linearizable", "This is a dense run");
+        assertThat(reportOf(counter(), 10, Map.of("sim.shrink", "0")))
+                .contains("not linearizable", "This is a dense run");
     }
 
     /** The search and the report are the subject, which takes several CPU-seconds. */

@@ -1,7 +1,5 @@
 package chain;
 
-import dev.ariadne.sim.disk.Crash;
-import dev.ariadne.sim.process.SimProcess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ariadne.host.DiskFile;
 import dev.ariadne.host.Host;
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.histories.HistoryWorkload;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.process.SimProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

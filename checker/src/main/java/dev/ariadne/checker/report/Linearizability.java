@@ -1,15 +1,15 @@
 package dev.ariadne.checker.report;
 
-import dev.ariadne.checker.search.Vacuity;
-import org.jetbrains.annotations.ApiStatus.Internal;
-import java.util.function.Consumer;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
+import dev.ariadne.checker.search.Vacuity;
 import dev.ariadne.checker.search.Verdict;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Asserts that a recorded history is linearizable. The check runs on the calling thread and is deterministic. */
 public final class Linearizability {
@@ -47,7 +47,8 @@ public final class Linearizability {
         return Limits.steps(Math.max(MIN_STEPS, STEPS_PER_OPERATION * operations));
     }
 
-    private static void assertHolds(Model<?> model, Recorder recorder, Limits limits, Consumer<AssertionError> ifTooHard) {
+    private static void assertHolds(
+            Model<?> model, Recorder recorder, Limits limits, Consumer<AssertionError> ifTooHard) {
         History history = recorder.history();
         Verdict verdict = LinearizabilityChecker.check(model, history, limits);
         boolean isSimulated = SimulatorLink.reportGaps(() -> FunctionCoverage.gapsOf(model.partitions(history)));
@@ -60,9 +61,11 @@ public final class Linearizability {
         }
         String subject = "The history" + (verdict.key() == null ? "" : " of key " + Labels.value(verdict.key()));
         if (verdict.answer() == Answer.UNKNOWN) {
-            ifTooHard.accept(new AssertionError(subject + " could not be checked for linearizability within the step budget: "
-                    + verdict.reason() + ".\n" + recorder
-                    + "\nWrite unique values, use more keys or fewer clients, or pass a larger Limits.steps(...)."));
+            ifTooHard.accept(
+                    new AssertionError(
+                            subject + " could not be checked for linearizability within the step budget: "
+                                    + verdict.reason() + ".\n" + recorder
+                                    + "\nWrite unique values, use more keys or fewer clients, or pass a larger Limits.steps(...)."));
             return;
         }
         String explanation = Report.of("", "", model, history, verdict).text();

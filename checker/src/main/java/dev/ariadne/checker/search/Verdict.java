@@ -37,7 +37,8 @@ public record Verdict(List<OfObject> objects, Optional<OutcomeCounts> outcomes, 
     @Internal
     public Verdict about(History history, List<Partition> partitions) {
         OutcomeCounts counts = OutcomeCounts.of(history);
-        return new Verdict(objects, Optional.of(counts), isLinearizable() ? Vacuity.of(partitions, counts) : Optional.empty());
+        return new Verdict(
+                objects, Optional.of(counts), isLinearizable() ? Vacuity.of(partitions, counts) : Optional.empty());
     }
 
     /** Returns whether the history shows nothing about the system; see {@link #vacuity}. */

@@ -64,7 +64,8 @@ class VacuityTest {
 
     @Test
     void the_assertion_fails_outside_a_simulation_if_every_write_has_failed() {
-        assertThatThrownBy(() -> Linearizability.assertHolds(Models.named("counter", 0L), record("add 1 FAIL; read 0 OK")))
+        assertThatThrownBy(
+                        () -> Linearizability.assertHolds(Models.named("counter", 0L), record("add 1 FAIL; read 0 OK")))
                 .hasMessageStartingWith("Cannot check linearizability: no write succeeded.");
     }
 }

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.cli.check;
 
-import dev.ariadne.checker.report.FunctionCoverage;
 import com.google.common.base.Preconditions;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnParser;
@@ -18,6 +17,7 @@ import dev.ariadne.checker.model.ModelOptions.FailedCas;
 import dev.ariadne.checker.model.ModelOptions.NilRead;
 import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.model.Partition;
+import dev.ariadne.checker.report.FunctionCoverage;
 import dev.ariadne.checker.report.Report;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.Engine;

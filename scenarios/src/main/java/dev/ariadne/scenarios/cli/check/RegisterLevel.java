@@ -110,7 +110,8 @@ record RegisterLevel(String name, @Nullable Object initial, boolean nilIsRead) {
 
     /** Returns whether the history has writes, but none of them has succeeded, and every read has seen the initial value. */
     private boolean lacksWrites(History history) {
-        List<Operation> relevant = history.operations().stream().filter(this::tells).toList();
+        List<Operation> relevant =
+                history.operations().stream().filter(this::tells).toList();
         return relevant.stream().anyMatch(each -> each.function().equals("write"))
                 && relevant.stream()
                         .filter(Operation::ok)

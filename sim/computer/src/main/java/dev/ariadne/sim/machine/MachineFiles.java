@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.loading.ProgramSpace;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.disk.SimDisk;
@@ -13,6 +12,7 @@ import dev.ariadne.sim.file.SystemFiles;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.FileHandle;
 import dev.ariadne.sim.loading.ClassPath;
+import dev.ariadne.sim.loading.ProgramSpace;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.world.ActivityLog;
 import java.io.File;
@@ -82,9 +82,9 @@ final class MachineFiles extends FileCalls {
                         ? machine.usedFiles
                         : machine.machines().inventory.usedFilesOf(machine.body()));
         files.onChange((change, path) -> {
- machine.startupEvent(change, path, host.worldNow());
- space.fileChanges();
-});
+            machine.startupEvent(change, path, host.worldNow());
+            space.fileChanges();
+        });
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
         open.put(0, new StandardStream(out, files.standardChannel(null)));

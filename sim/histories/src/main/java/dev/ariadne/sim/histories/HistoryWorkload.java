@@ -183,7 +183,8 @@ public final class HistoryWorkload {
         if (rounds == null) {
             throw error;
         }
-        harness.notChecked("The history of a dense run exceeded the checker's budget. Write unique values, or use more keys.");
+        harness.notChecked(
+                "The history of a dense run exceeded the checker's budget. Write unique values, or use more keys.");
     }
 
     private void checkNotRun() {
@@ -221,7 +222,9 @@ public final class HistoryWorkload {
             } else if (rounds == null) {
                 fill(script, draws, windowNanos, MACHINE_OPERATIONS, onlyRead);
             } else {
-                Stream.generate(() -> generate(draws)).limit(rounds.operationsPerClient()).forEach(call -> script.add(0, call));
+                Stream.generate(() -> generate(draws))
+                        .limit(rounds.operationsPerClient())
+                        .forEach(call -> script.add(0, call));
             }
         }
         if (rounds != null) {
@@ -265,7 +268,8 @@ public final class HistoryWorkload {
         }
     }
 
-    private void perform(Client client, Operation operation, Script script, Script.Step step) throws InterruptedException {
+    private void perform(Client client, Operation operation, Script script, Script.Step step)
+            throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(step.at() - sim.world().now());
         Call call = step.call();
         if (call == null) {
@@ -274,7 +278,11 @@ public final class HistoryWorkload {
         harness.operationStarts(step.at());
         client.attempt(() -> {
             Recorder.Result<?> result = history.call(
-                    client.id(), call.key(), call.function(), call.input(), () -> Values.normalize(operation.perform(call)));
+                    client.id(),
+                    call.key(),
+                    call.function(),
+                    call.input(),
+                    () -> Values.normalize(operation.perform(call)));
             if (rounds != null && result.outcome() == Outcome.UNKNOWN && !call.isRead()) {
                 rounds.countIndeterminateWrite();
             }

@@ -69,7 +69,9 @@ final class Script {
     /** Gives the next generated operations one time, so that they form a round. */
     void listDrafts(int count, long pauseNanos) {
         for (int i = 0; i < count && !drafts.isEmpty(); i++) {
-            listed.add(new Step(Math.max(sim.world().now(), harness.generatesFrom()) + pauseNanos, drafts.remove().call()));
+            listed.add(new Step(
+                    Math.max(sim.world().now(), harness.generatesFrom()) + pauseNanos,
+                    drafts.remove().call()));
         }
     }
 

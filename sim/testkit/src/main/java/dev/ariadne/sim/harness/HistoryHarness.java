@@ -1,25 +1,25 @@
 package dev.ariadne.sim.harness;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import dev.ariadne.sim.workload.load.ClientRounds;
-import dev.ariadne.sim.thread.SimThread;
-import dev.ariadne.sim.schedule.DenseSchedule;
-import dev.ariadne.sim.schedule.Switch;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.nemesis.Knob;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.process.SimProcess;
+import dev.ariadne.sim.schedule.DenseSchedule;
+import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.load.ClientRounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -145,7 +145,9 @@ public final class HistoryHarness {
         SimThread.simulate(() -> {
             List<TimedFault> lines = Switches.of(simulator.spec.given());
             if (!lines.isEmpty() && lines.size() <= SwitchPasses.SWITCHES_MAX && !switchPasses.containsKey(time)) {
-                List<Switch> planned = lines.stream().map(line -> Switches.fromLine(line.fault())).toList();
+                List<Switch> planned = lines.stream()
+                        .map(line -> Switches.fromLine(line.fault()))
+                        .toList();
                 switchPasses.put(time, SwitchPasses.of(simulator.schedule, planned));
             }
         });

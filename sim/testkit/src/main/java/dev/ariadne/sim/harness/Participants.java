@@ -255,7 +255,10 @@ final class Participants {
         }
         unstartedClients.clear();
         clientsAreRunning = true;
-        histories.beginLoad(window == null ? LOAD_WITHOUT_FAULTS.toNanos() : window.endNanos() - sim.world().now());
+        histories.beginLoad(
+                window == null
+                        ? LOAD_WITHOUT_FAULTS.toNanos()
+                        : window.endNanos() - sim.world().now());
         starts.forEach(Runnable::run);
         progress.endSetup();
         progress.enter(() -> Phase.of("clients"));

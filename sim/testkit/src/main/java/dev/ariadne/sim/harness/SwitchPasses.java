@@ -20,7 +20,8 @@ public record SwitchPasses(int round, Map<Switch, Long> passes) {
 
     static SwitchPasses of(Schedule schedule, List<Switch> planned) {
         Map<Switch, Long> passes = new LinkedHashMap<>();
-        planned.forEach(each -> passes.put(each, schedule.sitesOf(each.machine()).chancesFor(each)));
+        planned.forEach(
+                each -> passes.put(each, schedule.sitesOf(each.machine()).chancesFor(each)));
         return new SwitchPasses(schedule.dense().map(DenseSchedule::round).orElse(0), passes);
     }
 

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.workload;
 
-import dev.ariadne.sim.workload.load.ClientRounds;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.Streams;
@@ -17,6 +16,7 @@ import dev.ariadne.sim.workload.checks.Recovery;
 import dev.ariadne.sim.workload.checks.RecoveryConfirmation;
 import dev.ariadne.sim.workload.checks.SuccessRate;
 import dev.ariadne.sim.workload.checks.Symptoms;
+import dev.ariadne.sim.workload.load.ClientRounds;
 import dev.ariadne.sim.workload.load.EffectsReference;
 import dev.ariadne.sim.workload.load.Harness;
 import dev.ariadne.sim.workload.load.Load;
@@ -177,15 +177,17 @@ public final class Workloads {
         World world = harness.world();
         long lastEvent = world.steps() + Math.min(eventsMax, DENSE_EVENTS_MAX);
         long end = world.now() + Math.min(nanosMax, DENSE_TIME_MAX.toNanos());
-        BooleanSupplier isOver = () ->
-                (loads.stream().noneMatch(Load::hasDenseRoundsLeft) && others.stream().noneMatch(ClientRounds::hasRoundsLeft)) || world.steps() >= lastEvent || world.now() >= end;
+        BooleanSupplier isOver = () -> (loads.stream().noneMatch(Load::hasDenseRoundsLeft)
+                        && others.stream().noneMatch(ClientRounds::hasRoundsLeft))
+                || world.steps() >= lastEvent
+                || world.now() >= end;
         boolean hasAdvanced = true;
         while (hasAdvanced && !isOver.getAsBoolean()) {
             int round = dense.round();
             long waitStart = world.now();
             hasAdvanced =
                     harness.poll(Recovery.ENDLESS.dividedBy(2), () -> dense.round() > round || isOver.getAsBoolean())
-                    || others.stream().anyMatch(rounds -> rounds.latestStart() > waitStart);
+                            || others.stream().anyMatch(rounds -> rounds.latestStart() > waitStart);
         }
         harness.schedule().calm();
         dense.endRounds();

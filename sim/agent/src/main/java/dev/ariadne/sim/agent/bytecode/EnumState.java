@@ -30,7 +30,9 @@ public final class EnumState extends ClassVisitor {
         reader.accept(state, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         boolean hasBodies = (reader.getAccess() & Opcodes.ACC_FINAL) == 0; // a constant's body can declare fields
         return state.hasVariable
-                || (isLibrary ? state.hasObject && (state.constants == 1 || changesCollection(file, reader.getClassName())) : state.hasObject || hasBodies);
+                || (isLibrary
+                        ? state.hasObject && (state.constants == 1 || changesCollection(file, reader.getClassName()))
+                        : state.hasObject || hasBodies);
     }
 
     /** Returns whether a method, other than an initializer, both reads a field of the enum and changes a collection. */
@@ -38,9 +40,14 @@ public final class EnumState extends ClassVisitor {
         return UnreadableAttributes.tolerate(file, MethodCode::of).values().stream()
                 .filter(method -> !method.name.startsWith("<"))
                 .filter(method -> method.instructions.stream()
-                        .anyMatch(each -> each.field != null && each.field.owner().equals(type) && !IMMUTABLE.matcher(each.field.type().getDescriptor()).matches()))
+                        .anyMatch(each -> each.field != null
+                                && each.field.owner().equals(type)
+                                && !IMMUTABLE
+                                        .matcher(each.field.type().getDescriptor())
+                                        .matches()))
                 .flatMap(method -> method.instructions.stream())
-                .anyMatch(call -> call.owner.startsWith("java/util/") && CHANGE.matcher(call.name).matches());
+                .anyMatch(call -> call.owner.startsWith("java/util/")
+                        && CHANGE.matcher(call.name).matches());
     }
 
     @Override

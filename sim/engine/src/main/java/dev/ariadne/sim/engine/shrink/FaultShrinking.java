@@ -1,14 +1,14 @@
 package dev.ariadne.sim.engine.shrink;
 
-import dev.ariadne.sim.schedule.Scheduling;
-import dev.ariadne.sim.nemesis.Switches;
-import java.util.List;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Scheduling;
+import java.util.List;
 
 /** Applies the shrinkers of faults in order, the cheapest first. */
 public final class FaultShrinking {

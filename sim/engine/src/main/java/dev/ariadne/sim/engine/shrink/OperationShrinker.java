@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.shrink;
 
-import java.util.Objects;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Fingerprint;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -87,9 +87,11 @@ final class OperationShrinker {
         Set<Long> near = new LinkedHashSet<>();
         for (Switch each : switchesOf(failed.plan())) {
             int anchor = anchorOf(each, passesOf(failed)).map(starts::indexOf).orElse(0);
-            near.addAll(starts.subList(Math.max(0, anchor - NEIGHBOURS), Math.min(starts.size(), anchor + NEIGHBOURS + 1)));
+            near.addAll(
+                    starts.subList(Math.max(0, anchor - NEIGHBOURS), Math.min(starts.size(), anchor + NEIGHBOURS + 1)));
         }
-        List<TimedOperation> few = all.stream().filter(line -> near.contains(line.at())).toList();
+        List<TimedOperation> few =
+                all.stream().filter(line -> near.contains(line.at())).toList();
         boolean areEnough = few.size() < all.size() && failsWith(few);
         minimize(List.of(), areEnough ? few : all, part -> failsWith(part.operations()));
     }
@@ -158,7 +160,8 @@ final class OperationShrinker {
     /** Returns the time of the last remaining operation that has started before the switch in the failing run. */
     private Optional<Long> anchorOf(Switch planned, SortedMap<Long, SwitchPasses> counted) {
         return passesOf(failed).entrySet().stream()
-                .filter(start -> counted.containsKey(start.getKey()) && start.getValue().of(planned) < planned.nth())
+                .filter(start ->
+                        counted.containsKey(start.getKey()) && start.getValue().of(planned) < planned.nth())
                 .map(Map.Entry::getKey)
                 .max(Long::compare);
     }
