@@ -52,6 +52,9 @@ class CallerTest {
         caller.apply(List.of());
         caller.apply(List.of("CONNECTIONLOSS", 1L));
         caller.apply(List.of("NONODE", 1L));
+        Caller other = caller(1, "create b y"); // a history without a successful write has no verdict
+        other.apply(List.of());
+        other.apply(answer("y", 7, 7, 0));
         assertThat(isLinearizable()).isTrue();
         assertThat(caller.unknown()).isEqualTo(1);
         assertThat(caller.isIdle()).isTrue();
