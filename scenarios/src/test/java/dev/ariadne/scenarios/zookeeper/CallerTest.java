@@ -52,7 +52,7 @@ class CallerTest {
         caller.apply(List.of());
         caller.apply(List.of("CONNECTIONLOSS", 1L));
         caller.apply(List.of("NONODE", 1L));
-        Caller other = caller(1, "create b y"); // a history without a successful write has no verdict
+        Caller other = caller(1, "create a y"); // a history without a successful write has no verdict
         other.apply(List.of());
         other.apply(answer("y", 7, 7, 0));
         assertThat(isLinearizable()).isTrue();
