@@ -5,10 +5,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.google.common.collect.Queues;
 import com.google.common.io.CountingOutputStream;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
+import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.OnMachine;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.workload.Concurrently;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -17,15 +20,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import searching.Launches;
@@ -131,7 +138,113 @@ class ForeignCodeSamples {
         var unused = Futures.submit(check, MoreExecutors.directExecutor());
     }
 
+    /** The slot stays taken if the first attempt times out. */
+    @Test
+    void stateAfterTimeout() {
+        var isTaken = new AtomicBoolean(true);
+        CompletableFuture.runAsync(() -> {})
+                .orTimeout(300, MILLISECONDS)
+                .thenRun(() -> isTaken.set(false))
+                .exceptionally(timeout -> null)
+                .join();
+        if (isTaken.get()) {
+            throw new IllegalStateException("no free slot");
+        }
+    }
+
+    /** A full buffer wakes only one of its waiting producers. */
+    private static final class Buffer {
+        private int size;
+
+        synchronized void put() throws InterruptedException {
+            while (size == 100) {
+                wait();
+            }
+            if (size++ == 0) {
+                notifyAll();
+            }
+        }
+
+        synchronized void take() throws InterruptedException {
+            while (size == 0) {
+                wait();
+            }
+            if (size-- == 100) {
+                notify();
+            }
+        }
+    }
+
+    @Test
+    void lateConsumer() throws Exception {
+        var buffer = new Buffer();
+        Task producer = () -> {
+            for (int i = 0; i < 40; i++) {
+                buffer.put();
+            }
+        };
+        Concurrently.run(producer, producer, producer, () -> {
+            for (int i = 0; i < 120; i++) {
+                buffer.take();
+            }
+        });
+    }
+
+    /** Each step of the protocol runs only if the other thread has just made its own step. The statistics add many irrelevant conflicts. */
+    @Test
+    void deepHandshake() throws Exception {
+        var step = new AtomicInteger();
+        var statistics = new AtomicInteger();
+        Runnable count = () -> IntStream.range(0, 6).forEach(any -> statistics.incrementAndGet());
+        Concurrently.run(
+                () -> {
+                    count.run();
+                    step.set(1);
+                    if (step.compareAndSet(2, 3) && step.compareAndSet(4, 5)) {
+                        assertThat(step.get()).as("step").isEqualTo(5);
+                    }
+                    step.set(0);
+                },
+                () -> {
+                    count.run();
+                    if (step.compareAndSet(1, 2) && step.compareAndSet(3, 4)) {
+                        step.compareAndSet(5, 6);
+                    }
+                });
+    }
+
+    @Test
+    void workloadOnMachine(Sim sim) {
+        var next = new AtomicInteger();
+        Set<Integer> ids = ConcurrentHashMap.newKeySet();
+        sim.workload("app", any -> {
+            int id = next.get();
+            next.set(id + 1);
+            assertThat(ids.add(id)).as("unique").isTrue();
+        });
+        sim.run();
+    }
+
     // The remaining tests are correct.
+
+    @Test
+    void timerThrowsOwnException() {
+        CompletableFuture.runAsync(() -> {})
+                .orTimeout(100, MILLISECONDS)
+                .exceptionally(late -> {
+                    throw new IllegalStateException("no reply");
+                })
+                .join();
+    }
+
+    @Test
+    void testWaitsInLibrary() throws Exception {
+        BlockingQueue<Integer> replies = new LinkedBlockingQueue<>();
+        var sent = new AtomicInteger();
+        CompletableFuture.runAsync(() -> replies.add(sent.incrementAndGet()));
+        assertThat(Queues.drain(replies, new ArrayList<>(), 1, 300, MILLISECONDS))
+                .isEqualTo(1);
+    }
 
     @Test
     void idempotentRetry() throws Exception {

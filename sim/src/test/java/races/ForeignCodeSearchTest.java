@@ -26,6 +26,10 @@ class ForeignCodeSearchTest {
         "inheritedAtomic, [sum]",
         "periodicTask, [sent]",
         "retryAfterTimeout, [charges]",
+        "stateAfterTimeout, no free slot",
+        "lateConsumer, Deadlock",
+        "deepHandshake, [step]",
+        "workloadOnMachine, [unique]",
         "swallowedAssertion, Swallowed assertion"
     })
     void bug_is_found(String test, String symptom) {
@@ -48,6 +52,7 @@ class ForeignCodeSearchTest {
                 "idempotentRetry",
                 "timeoutReachesTest",
                 "wrappedTimeout",
+                "timerThrowsOwnException",
                 "testSchedulesItsCheck",
                 "testWaitsForLessThanTimeout",
                 "testMeasuresTime",
@@ -55,6 +60,12 @@ class ForeignCodeSearchTest {
             })
     void stalls_fail_no_correct_test(String test) {
         assertThat(SmallTestSearchTest.outputOfPassing(SAMPLES, test)).contains("schedules passed");
+    }
+
+    @Test
+    void wait_whose_success_the_test_asserts_is_not_checked() {
+        assertThat(SmallTestSearchTest.outputOfPassing(SAMPLES, "testWaitsInLibrary"))
+                .contains("the test asserts that its wait succeeds");
     }
 
     @Test

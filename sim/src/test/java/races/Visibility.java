@@ -111,7 +111,7 @@ class Visibility {
                 task.run();
             }
         });
-        Thread.sleep(100);
+        Thread.sleep(20);
         isStopped = true; // cause: flagWithTask write
         worker.join();
     }
@@ -125,7 +125,7 @@ class Visibility {
                 task.run();
             }
         });
-        Thread.sleep(100);
+        Thread.sleep(20);
         isStopped = true; // cause: flagBehindLambda write
         worker.join();
     }

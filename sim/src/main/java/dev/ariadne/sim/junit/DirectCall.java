@@ -32,11 +32,17 @@ final class DirectCall {
         }
     }
 
+    final List<Class<?>> instanceTypes;
+
     private final List<Level> levels = new ArrayList<>();
     private final Method test;
 
-    /** @param instanceTypes the classes of the test's instances, outermost first */
-    DirectCall(List<Class<?>> instanceTypes, String method) {
+    /**
+     * @param instanceTypes the classes of the test's instances, outermost first
+     * @param method may belong to another copy of those classes
+     */
+    DirectCall(List<Class<?>> instanceTypes, Method method) {
+        this.instanceTypes = instanceTypes;
         for (Class<?> owner : instanceTypes) {
             Constructor<?> constructor = owner.getDeclaredConstructors()[0];
             constructor.setAccessible(true);
@@ -45,7 +51,8 @@ final class DirectCall {
                     AnnotationSupport.findAnnotatedMethods(owner, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN),
                     AnnotationSupport.findAnnotatedMethods(owner, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)));
         }
-        test = ReflectionSupport.findMethod(Iterables.getLast(instanceTypes), method, Sim.class)
+        test = ReflectionSupport.findMethod(
+                        Iterables.getLast(instanceTypes), method.getName(), method.getParameterTypes())
                 .orElseThrow();
     }
 
@@ -62,9 +69,10 @@ final class DirectCall {
             instance = made;
         }
         Object innermost = instance;
+        Object[] arguments = test.getParameterCount() == 0 ? new Object[0] : new Object[] {sim};
         Throwable failure = attempt(null, () -> {
             before.forEach(Call::invoke);
-            UnfinishedWork.checkAfter(sim, () -> ReflectionSupport.invokeMethod(test, innermost, sim));
+            UnfinishedWork.checkAfter(sim, () -> ReflectionSupport.invokeMethod(test, innermost, arguments));
         });
         for (Call call : after) {
             failure = attempt(failure, call::invoke);

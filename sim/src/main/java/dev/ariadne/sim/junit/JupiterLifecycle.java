@@ -8,7 +8,9 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.junit.launch.BuildProperties;
 import dev.ariadne.sim.junit.launch.Execution;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.schedule.ScheduleCost;
 import dev.ariadne.sim.text.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 
-/** Executes a test of Jupiter in one run: directly, with a nested engine, or with a nested engine on a machine. */
+/** Executes a test of Jupiter in one run: directly or with a nested engine, and either on the run's own thread or on a machine. */
 final class JupiterLifecycle implements TestRuns.Lifecycle {
     private final AnnotatedTest test;
     private final Class<?> type;
@@ -39,6 +41,9 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
 
     /** Runs the test on JUnit's own classes; null if the test needs a nested engine. */
     private final @Nullable DirectCall direct;
+
+    /** The direct call for the latest copy of the test's classes, which later runs usually reuse. */
+    private volatile @Nullable DirectCall directOfCopy;
 
     /** An error in the test's declaration, which would make every seed fail. */
     private volatile @Nullable RuntimeException rejection;
@@ -58,11 +63,10 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
         hasClassLifecycle = shape.hasClassLifecycle();
         hasManagedStatics = shape.hasManagedStatics();
         properties = timeOnMachine == null ? Map.of() : BuildProperties.namedBy(shape.instanceTypes());
-        boolean isPlain = timeOnMachine == null
-                && !test.detectsExtensions()
+        boolean isPlain = !test.detectsExtensions()
                 && test.context().getTestInstanceLifecycle().orElse(null) != TestInstance.Lifecycle.PER_CLASS
                 && shape.isPlain(test.method());
-        direct = isPlain ? new DirectCall(shape.instanceTypes(), test.method().getName()) : null;
+        direct = isPlain ? new DirectCall(shape.instanceTypes(), test.method()) : null;
     }
 
     @Override
@@ -73,7 +77,7 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
                 || (direct == null && hasManagedStatics);
     }
 
-    /** Returns the execution of the latest run on a machine. */
+    /** Returns the execution of the latest run on a machine, if that run had a nested engine. */
     Optional<Execution> latest() {
         return Optional.ofNullable(latest);
     }
@@ -107,16 +111,47 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
         return copies;
     }
 
-    /** Runs the simulation until the test has ended on its machine. */
-    private void runOnMachine(Sim sim, TestClasses classes, Duration atMost) {
-        NestedJupiter jupiter = new NestedJupiter(test, id, Map.of(), true);
+    /** Returns null if the test needs a nested engine for its own copy of the classes. */
+    private @Nullable DirectCall directCallOf(List<Class<?>> copies) {
+        if (direct == null || hasClassLifecycle || hasManagedStatics) {
+            return null;
+        }
+        DirectCall call = directOfCopy;
+        if (call == null || !call.instanceTypes.equals(copies)) {
+            call = new DirectCall(copies, test.method());
+            directOfCopy = call;
+        }
+        return call;
+    }
+
+    private void runOnMachine(Sim sim, TestClasses classes, Duration atMost) throws ClassNotFoundException {
+        DirectCall call = directCallOf(copiesIn(classes));
+        if (call != null) {
+            runOnMachine(sim, classes, atMost, () -> call.run(sim));
+            return;
+        }
+        NestedJupiter jupiter = nestedEngine(sim, Map.of());
         latest = jupiter.execution;
+        try {
+            runOnMachine(sim, classes, atMost, () -> jupiter.execute(sim));
+        } finally {
+            entries.addAll(jupiter.execution.entries);
+        }
+    }
+
+    private NestedJupiter nestedEngine(Sim sim, Map<String, String> settings) {
+        Simulator.of(sim).schedule().addOverhead(ScheduleCost.NESTED_ENGINE);
+        return new NestedJupiter(test, id, settings, timeOnMachine != null);
+    }
+
+    /** Runs the simulation until the test has ended on its machine. */
+    private void runOnMachine(Sim sim, TestClasses classes, Duration atMost, Task lifecycle) {
         TestMachine host = new TestMachine(sim, TestClasses.defaultOrigin());
         properties.forEach(host.machine()::property);
         AtomicBoolean isOver = new AtomicBoolean();
         classes.run(host.machine(), type, () -> {
             host.enter();
-            jupiter.execute(sim);
+            lifecycle.run();
             isOver.set(true);
         });
         try {
@@ -126,7 +161,6 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
             }
             sim.always(TestMachine.ENDS, hasEnded, () -> host.describeTimeout(atMost));
         } finally {
-            entries.addAll(jupiter.execution.entries);
             SpringTests.findMissingServer(type, Simulator.of(sim).checks().where())
                     .ifPresent(error -> rejection = error);
         }
@@ -134,18 +168,17 @@ final class JupiterLifecycle implements TestRuns.Lifecycle {
 
     private void run(Sim sim, List<Class<?>> own) throws Exception {
         boolean isShared = own.equals(shape.instanceTypes());
-        if (direct != null && isShared) {
-            direct.run(sim);
-        } else if (direct != null && !hasClassLifecycle && !hasManagedStatics) {
-            new DirectCall(own, test.method().getName()).run(sim);
+        DirectCall call = isShared ? direct : directCallOf(own);
+        if (call != null) {
+            call.run(sim);
         } else {
             runNested(sim, isShared && hasClassLifecycle);
         }
     }
 
     private void runNested(Sim sim, boolean skipsClassLifecycle) throws Exception {
-        NestedJupiter jupiter = new NestedJupiter(
-                test, id, skipsClassLifecycle ? SharedClassLifecycle.settings(test.context()) : Map.of(), false);
+        NestedJupiter jupiter =
+                nestedEngine(sim, skipsClassLifecycle ? SharedClassLifecycle.settings(test.context()) : Map.of());
         try {
             if (skipsClassLifecycle) {
                 jupiter.execute(sim, SharedClassLifecycle.offerToNextEngine(test.detectsExtensions()));

@@ -38,13 +38,11 @@ import dev.ariadne.sim.text.Console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the seeds and the further thread schedules of one {@link OnMachine} test. */
 final class OnMachineRunner {
@@ -70,7 +68,9 @@ final class OnMachineRunner {
     private final Deadline deadline;
 
     private int passedRuns;
-    private @Nullable Execution passed;
+
+    /** The dynamic tests of a run that has passed. */
+    private Map<String, List<Execution.Dynamic>> passed = Map.of();
 
     OnMachineRunner(AnnotatedTest test) {
         this.test = test;
@@ -169,7 +169,9 @@ final class OnMachineRunner {
      * @throws SimFailure if the run has failed otherwise
      */
     private Optional<ResultNode.Results> decide(RunSpec spec, RunResult result, long shrinkBudget) {
-        SeedFailure failure = results.add(spec, result).isPresent() ? result.failure() : null;
+        // The operations of a dense run must not hide that those of the seeds have all failed.
+        boolean isAdditional = spec.isDense() && passedRuns > 0;
+        SeedFailure failure = results.add(spec, result, isAdditional).isPresent() ? result.failure() : null;
         runs.throwIfRejected();
         if (!(result instanceof Ended ended)) {
             throw diagnose(result, 0);
@@ -188,7 +190,9 @@ final class OnMachineRunner {
                             .followedBy(FindingLines.objections(results.findings))));
         } else if (!(result instanceof Skipped)) {
             // A stall may have excused the failure of this run.
-            passed = passed != null && ended.stalls() > 0 ? passed : execution.orElseThrow();
+            if (ended.stalls() == 0 && !isAdditional) {
+                passed = execution.map(Execution::dynamicByParent).orElse(Map.of());
+            }
             passedRuns++;
         }
         return Optional.empty();
@@ -215,7 +219,7 @@ final class OnMachineRunner {
                     SimTestParts.forJupiter(skipped.assumption()));
         }
         results.conclude(demand, /* isRemarkable= */ passedRuns > seeds.size());
-        return new ResultNode.Results(Objects.requireNonNull(passed).dynamicByParent(), report, null);
+        return new ResultNode.Results(passed, report, null);
     }
 
     private SimFailure diagnose(RunResult failed, long shrinkBudget) {

@@ -47,9 +47,10 @@ record TestShape(List<Class<?>> instanceTypes) {
 
     /** Returns whether a test uses only the per-run JUnit features that {@link DirectCall} supports. */
     boolean isPlain(Method test) {
-        return List.of(test.getParameterTypes()).equals(List.of(Sim.class))
+        return test.getParameterCount() <= 1
+                && Stream.of(test.getParameters()).allMatch(only -> only.getType() == Sim.class && !hasExtension(only))
                 && !hasExtension(test)
-                && !hasExtension(test.getParameters()[0])
+                && !has(test, "TestFactory")
                 && !hasOtherTemplate(test)
                 && instanceTypes.stream()
                         .flatMap(owner -> Stream.of(owner.getDeclaredConstructors()))

@@ -11,6 +11,9 @@ final class RepetitionProbe implements Probe {
     /** The first samples may have other objects with the same content, because each iteration can create new ones. */
     private static final int SAMPLES_WITH_NEW_OBJECTS = 3;
 
+    /** A state that has had this many values probably contains a counter. */
+    private static final int STATES_MAX = 1_024;
+
     private final Set<Long> hashes = new HashSet<>();
     private long valuesLeft;
     private int samples;
@@ -41,7 +44,7 @@ final class RepetitionProbe implements Probe {
         }
         LoopState state = LoopState.read(code.effects.inputs(), locals, valuesLeft);
         valuesLeft -= state.values();
-        if (!state.isComplete()) {
+        if (!state.isComplete() || hashes.size() == STATES_MAX) {
             return Answer.NO;
         }
         return hashes.add(state.hash()) ? Answer.OPEN : Answer.YES;

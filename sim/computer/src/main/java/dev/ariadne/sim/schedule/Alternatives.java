@@ -38,6 +38,8 @@ public final class Alternatives {
         CONTESTED,
         /** The step uses a shared object without a conflict. It matters only if its site has a conflict in another run. */
         SHARED,
+        /** A new thread starts late, so another thread runs first without any preemption. */
+        LATE_START,
         GROUP,
         /** A read is stale, or a wait ends spuriously. */
         SURPRISE,
@@ -46,38 +48,40 @@ public final class Alternatives {
         /** The test's own thread stalls between two of its steps. */
         STALL_BETWEEN_STEPS,
         /** The test's own thread stalls inside the code under test. */
-        STALL_INSIDE_STEP
+        STALL_INSIDE_STEP,
+        /** A thread stalls at its first step during a timed wait of the test's thread, until that wait has expired. */
+        STALL_BEFORE_AWAITED_WORK,
+        /** Like {@link #STALL_BEFORE_AWAITED_WORK}, but at a later step. */
+        STALL_INSIDE_AWAITED_WORK
     }
 
     /**
      * @param changes one switch, or the holds of a group of threads
      * @param repetition how many similar switches precede this one, such as the earlier passes of a loop
      * @param state is equal for two alternatives that make the same switch in the same state of the program
+     * @param place is equal for two alternatives that hold the same thread at the same code
      */
-    public record Alternative(List<Switch> changes, Kind kind, int repetition, long state) {
+    public record Alternative(List<Switch> changes, Kind kind, int repetition, long state, long place) {
         Alternative(List<Switch> changes, Kind kind, int repetition) {
-            this(changes, kind, repetition, UNKNOWN_STATE);
+            this(changes, kind, repetition, UNKNOWN, UNKNOWN);
         }
     }
 
-    public static final long UNKNOWN_STATE = 0;
+    /** The state and the place of an alternative other than a single short hold. */
+    public static final long UNKNOWN = 0;
 
     public final TimerRaces timers = new TimerRaces();
 
     private final Schedule schedule;
     private final ObjectNumbers objects = new ObjectNumbers();
     private final Conflicts conflicts = new Conflicts();
+    private final States states = new States();
+    private final Contexts contexts = new Contexts();
 
     /** The events and the other switches since the last planned switch. */
     private final List<Event> events = new ArrayList<>();
 
     private final List<Alternative> surprises = new ArrayList<>();
-
-    /** The numbers of the threads that are held, in the order of their holds. */
-    private final List<Integer> held = new ArrayList<>();
-
-    /** A hash of the sites that each thread has passed. */
-    private long progress;
 
     private int holds;
     private int counted;
@@ -119,6 +123,8 @@ public final class Alternatives {
      */
     public void add(Event event, int object, boolean wasHeld) {
         counted++;
+        schedule.addOverhead(ScheduleCost.RECORDED_PASS);
+        event.context = contexts.of(event);
         CodeSite code = event.site.code;
         if (latest != null
                 && event.isInsideJdk()
@@ -129,13 +135,7 @@ public final class Alternatives {
         } else if (!wasHeld) {
             events.add(event);
         }
-        // The order of the holds decides which thread continues next.
-        if (wasHeld) {
-            held.remove(Integer.valueOf(event.thread));
-        }
-        event.state = Mixer.mix(conflicts.signature + progress + 31L * held.hashCode())
-                + Mixer.mix(event.site.key + event.thread);
-        progress += Mixer.mix(event.site.key ^ event.thread);
+        states.add(event, wasHeld);
         latest = event;
         latestObject = object;
         if (event.runnable != 0 && object == 0 && code.isAccess() && code.kind() == CodeSite.Kind.WRITE) {
@@ -175,7 +175,7 @@ public final class Alternatives {
 
     /** Must be called at each planned hold. */
     public void holds(int thread) {
-        held.add(thread);
+        states.holds(thread);
         holds++;
         switched(null);
     }
@@ -187,7 +187,9 @@ public final class Alternatives {
         events.clear();
         surprises.clear();
         conflicts.switched();
-        conflicts.signature += site == null ? 0 : Mixer.mix(site.key + site.passes + site.waits);
+        long surprise = site == null ? 0 : Mixer.mix(site.key + site.passes + site.waits);
+        conflicts.signature += surprise;
+        states.addSurprise(surprise);
     }
 
     /** Returns the holds of groups, followed by the single switches in the order of the run. */
@@ -200,20 +202,33 @@ public final class Alternatives {
             hasOmittedEvent |= !events.isEmpty();
             return surprises;
         }
+        states.complete();
         List<Alternative> all = new ArrayList<>();
         if (!hasSwitch && nanos > 0) {
             all.addAll(GroupHolds.of(events, nanos, longest));
         }
-        Multiset<Site> repetitions = LinkedHashMultiset.create();
+        Multiset<Long> repetitions = LinkedHashMultiset.create();
         for (Event event : events) {
             boolean isShared = event.runnable != 0 && event.target != null && event.target.isShared();
             if (event.promise != Promise.NONE || isShared) {
-                Kind kind = event.promise == Promise.NONE ? Kind.SHARED : Kind.valueOf(event.promise.name());
-                all.add(new Alternative(List.of(event.hold(nanos)), kind, repetitions.add(event.site, 1), event.state));
+                Kind kind = kindOf(event);
+                all.add(new Alternative(
+                        List.of(event.hold(nanos)),
+                        kind,
+                        repetitions.add(event.context, 1),
+                        event.state,
+                        event.context + event.thread));
             }
         }
         all.addAll(surprises);
         return all;
+    }
+
+    private static Kind kindOf(Event event) {
+        if (event.promise == Promise.NONE) {
+            return Kind.SHARED;
+        }
+        return event.site.code.kind() == CodeSite.Kind.START ? Kind.LATE_START : Kind.valueOf(event.promise.name());
     }
 
     /** Returns the stalls that would let a timer fire earlier in the run. A test that has limited its holds gets none that is longer. */

@@ -48,7 +48,16 @@ public final class Event {
     /** Null if the event accesses no known variable. */
     Conflicts.@Nullable Target target;
 
-    /** A hash of the state of the run before this event. */
+    /** A hash of the site, and of the thread's latest site in another method. It distinguishes the callers of an accessor. */
+    long context;
+
+    /** The accessed variable of the {@link #target}. */
+    Conflicts.@Nullable History variable;
+
+    /** A hash of this event and of the conflicting events that have preceded it. */
+    long hash;
+
+    /** A hash of the state of the run before this event; see {@link States}. */
     long state;
 
     public Event(Site site, int thread, long nanos) {
@@ -67,15 +76,23 @@ public final class Event {
         return thread == other.thread && site.machine == other.site.machine;
     }
 
-    /** Notes that a later event of another thread conflicts with this one. */
+    /** Returns whether {@link #conflictsWith} has the same effect for this event and for another one. */
+    boolean conflictsLike(Event other) {
+        return isOfSameThread(other) && isInsideJdk() == other.isInsideJdk() && usesLock() == other.usesLock();
+    }
+
+    private boolean usesLock() {
+        return site.code.releasesLock() || site.code.called().startsWith("lock");
+    }
+
+    /** Notes that a later event of another thread conflicts with this one, and that the two share no lock. */
     void conflictsWith(Event later) {
         // The call of a thread-safe object has no effect before its first step.
-        if (sharesLockWith(later) || (isInsideJdk() && !later.isInsideJdk() && locks.length > 0)) {
+        if (isInsideJdk() && !later.isInsideJdk() && locks.length > 0) {
             return;
         }
         // A hold before a release only delays a thread that waits for the lock, but it lets tryLock fail.
-        if (site.code.releasesLock()
-                && (later.site.code.releasesLock() || later.site.code.called().startsWith("lock"))) {
+        if (site.code.releasesLock() && later.usesLock()) {
             return;
         }
         boolean couldRun = (runnable & (1L << later.thread)) != 0 || (runnable != 0 && later.thread > started);
@@ -87,7 +104,7 @@ public final class Event {
         promise = other.compareTo(promise) > 0 ? other : promise;
     }
 
-    private boolean sharesLockWith(Event other) {
+    boolean sharesLockWith(Event other) {
         for (int lock : locks) {
             for (int ofOther : other.locks) {
                 if (lock == ofOther) {

@@ -26,12 +26,14 @@ final class GroupHolds {
         events.forEach(event ->
                 bySite.computeIfAbsent(event.site, any -> new ArrayList<>()).add(event));
         List<Alternative> groups = new ArrayList<>();
-        for (List<Event> passes : bySite.values()) {
+        for (List<Event> all : bySite.values()) {
+            Event first = all.get(0);
+            List<Event> passes =
+                    all.stream().filter(event -> mayOverlap(first, event)).toList();
             Set<Integer> threads = new TreeSet<>();
             passes.forEach(event -> threads.add(event.thread));
             boolean races = passes.stream().anyMatch(GroupHolds::races);
             long nanos = Math.min(holdNanos * (1 + threads.size() / THREADS_PER_HOLD), longestNanos / 2);
-            Event first = passes.get(0);
             if (threads.size() >= THREADS_MIN
                     && (races
                             || (threads.size() == passes.size()
@@ -47,6 +49,7 @@ final class GroupHolds {
             for (Event event : races && size > 1 ? events : List.<Event>of()) {
                 if (event.site.machine == first.site.machine
                         && event.promise != Event.Promise.NONE
+                        && event.thread <= first.started
                         && threads.add(event.thread)) {
                     holds.add(event.hold(nanos));
                 }
@@ -57,6 +60,13 @@ final class GroupHolds {
             }
         }
         return groups;
+    }
+
+    /** A thread that starts later belongs to another round, and a blocked test usually waits for the end of the group. */
+    private static boolean mayOverlap(Event first, Event later) {
+        return later.thread == first.thread
+                || (later.thread <= first.started
+                        && (later.thread != TimerRaces.TEST_THREAD || (first.runnable & 1L << later.thread) != 0));
     }
 
     private static boolean races(Event event) {

@@ -6,6 +6,11 @@ import java.util.stream.LongStream;
 
 /** Shows a {@link Strategy} the thread that is passing a site, and the other threads of its process. */
 public interface Pass {
+    /** Returns a number that identifies a thread among those of all machines. */
+    static long key(int machine, int thread) {
+        return ((long) machine << Integer.SIZE) + thread;
+    }
+
     Site site();
 
     /** Returns the thread's previous switch point, or the current site if there is none. */

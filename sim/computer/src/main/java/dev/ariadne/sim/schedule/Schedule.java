@@ -54,7 +54,9 @@ public final class Schedule {
     private boolean holdsAtAccessSite;
     private boolean hasPlannedStaleRead;
     private @Nullable Alternatives alternatives;
+    private boolean listsAlternatives;
     private long loopIterations;
+    private long overhead;
     private boolean chargesMockCalls;
     private @Nullable DenseSchedule dense;
     private boolean holdsInsideJdk;
@@ -152,7 +154,16 @@ public final class Schedule {
         return strategies.searchesDataRaces() || hasPlannedStaleRead;
     }
 
-    /** Returns the other schedules that this run suggests. Only a planned search for data races has any. */
+    /** Must be called before the first thread of a planned search for data races starts. */
+    public void listAlternatives() {
+        listsAlternatives = true;
+    }
+
+    public boolean listsAlternatives() {
+        return listsAlternatives;
+    }
+
+    /** Returns the other schedules that this run suggests. It has none without {@link #listAlternatives}. */
     public Alternatives alternatives() {
         if (alternatives == null) {
             alternatives = new Alternatives(this);
@@ -169,6 +180,11 @@ public final class Schedule {
         return Math.max(0, loopIterations);
     }
 
+    /** Counts work of the simulator or of a test framework, in the unit of {@link ScheduleCost}. */
+    public void addOverhead(long work) {
+        overhead += work;
+    }
+
     private long workSoFar() {
         long accesses = reachedSites()
                 .filter(site -> site.code.isAccess())
@@ -178,7 +194,7 @@ public final class Schedule {
     }
 
     public ScheduleCost cost() {
-        long work = workSoFar();
+        long work = workSoFar() + overhead;
         long initializers = machines.values().stream()
                 .mapToLong(sites -> sites.initializers)
                 .sum();

@@ -1,5 +1,9 @@
 package dev.ariadne.sim.schedule;
 
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
 /** Notices when the stalls of a run have broken the timing of the test itself, so that a failure of the run says nothing about the code under test. */
 public final class StallEffects {
     private long begin = -1;
@@ -7,6 +11,11 @@ public final class StallEffects {
     private boolean breaksTest;
     private boolean isBetweenSteps;
     private boolean hasLaterSwitch;
+    private boolean hasTimedOut;
+    private boolean failsAtOnce;
+
+    /** The qualified names of the methods in which a wait has expired since the start of a stall. */
+    private final Set<String> timedOutMethods = new TreeSet<>();
 
     StallEffects() {}
 
@@ -28,6 +37,38 @@ public final class StallEffects {
     /** Must be called when a wait of the test has expired. */
     public void testWaitExpired(long waitBegin) {
         breaksTest |= hasStall() && end - Math.max(begin, waitBegin) > TimerRaces.STALL_MIN_NANOS / 2;
+    }
+
+    /**
+     * Must be called at the end of each timed wait.
+     *
+     * @param callers the program's frames between the wait and the test
+     */
+    public void waitEnded(int thread, boolean hasExpired, List<StackTraceElement> callers) {
+        if (hasStall() && hasExpired) {
+            callers.forEach(frame -> timedOutMethods.add(methodOf(frame)));
+        }
+        if (thread == TimerRaces.TEST_THREAD) {
+            hasTimedOut = hasStall() && hasExpired;
+        }
+    }
+
+    private static String methodOf(StackTraceElement frame) {
+        return frame.getClassName() + "." + frame.getMethodName();
+    }
+
+    /** Returns whether a wait has expired inside the method of a frame, since the start of a stall. */
+    public boolean hasTimedOutIn(StackTraceElement frame) {
+        return timedOutMethods.contains(methodOf(frame));
+    }
+
+    public void assertionFails() {
+        failsAtOnce |= hasTimedOut;
+    }
+
+    /** Returns whether an assertion has failed after a timeout of the test's thread, and before any further timed wait of that thread. */
+    public boolean failsAtOnce() {
+        return failsAtOnce;
     }
 
     /** Must be called when the test reads a clock after the start of a stall, because the test may then assert a duration. */

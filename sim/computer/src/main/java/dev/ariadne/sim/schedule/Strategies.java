@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
 public final class Strategies {
     /** A strategy that aims at rare moments precedes one that can hold a thread anywhere. */
     private static final List<Class<?>> ORDER = List.of(
-            LagGenerator.class, FileHoldGenerator.class, Priorities.class, DenseSchedule.class, HoldGenerator.class);
+            LagGenerator.class,
+            FileHoldGenerator.class,
+            Priorities.class,
+            LateThreads.class,
+            DenseSchedule.class,
+            HoldGenerator.class);
 
     private final World world;
     private final Schedule schedule;
@@ -62,6 +67,12 @@ public final class Strategies {
     public void usePriorities() {
         onlyPreempt();
         add(new Priorities(world, schedule));
+    }
+
+    /** Replaces the random holds with {@link LateThreads}. */
+    public void useLateThreads() {
+        onlyPreempt();
+        add(new LateThreads(world, schedule));
     }
 
     /** Also generates holds that last until the sleeping threads have woken up; see {@link LagGenerator}. */

@@ -5,8 +5,13 @@ import com.google.common.collect.Multiset;
 import dev.ariadne.sim.schedule.Alternatives.Alternative;
 import dev.ariadne.sim.schedule.Alternatives.Kind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the timed waits of a test's process, and proposes the stalls that let one of its timers overtake a thread.
@@ -38,10 +43,13 @@ public final class TimerRaces {
         final long begin;
         final long deadline;
         final Owner owner;
+        final @Nullable StackTraceElement userLine;
         long end = Long.MAX_VALUE;
         boolean hasExpired;
 
-        public Wait(int thread, long begin, long nanos, Owner owner) {
+        /** @param userLine the line of the code under test that waits, if it is known */
+        public Wait(int thread, long begin, long nanos, Owner owner, @Nullable StackTraceElement userLine) {
+            this.userLine = userLine;
             this.thread = thread;
             this.begin = begin;
             this.owner = owner;
@@ -92,6 +100,18 @@ public final class TimerRaces {
         waits.add(wait);
     }
 
+    /** Returns the lines of the code under test whose timed waits have ended, and whether one of the waits of each line has expired. */
+    public Map<String, Boolean> expiryByLine() {
+        Map<String, Boolean> lines = new LinkedHashMap<>();
+        for (Wait wait : waits) {
+            StackTraceElement line = wait.userLine;
+            if (line != null && wait.end != Long.MAX_VALUE) {
+                lines.merge(line.getFileName() + ":" + line.getLineNumber(), wait.hasExpired, Boolean::logicalOr);
+            }
+        }
+        return lines;
+    }
+
     List<Alternative> stallsAt(List<Event> events, long longestNanos) {
         List<Alternative> stalls = new ArrayList<>();
         Multiset<Integer> timersOfThread = HashMultiset.create();
@@ -114,14 +134,19 @@ public final class TimerRaces {
                     .filter(event -> event.repetition < 2 * TIMERS_PER_THREAD)
                     .toList();
             int earlierTimers = timersOfThread.add(timer.thread, places.isEmpty() ? 0 : 1);
+            boolean seesWholeWait = !places.isEmpty() && events.get(0).nanos <= timer.begin;
+            Set<Integer> stalled = new TreeSet<>();
             for (int i = 0; i < places.size(); i++) {
                 // The first and the last steps before a timer matter most.
                 int distance = Math.min(i, places.size() - 1 - i);
                 Event event = places.get(i);
                 long end = timer.deadline + MARGIN_NANOS;
-                if (distance < STALLS_PER_TIMER / 2 && !outlastsTest(event, end)) {
+                boolean isFirst = stalled.add(event.thread) && seesWholeWait;
+                if ((isFirst || distance < STALLS_PER_TIMER / 2) && !outlastsTest(event, end)) {
                     stalls.add(new Alternative(
-                            List.of(event.hold(end - event.nanos)), kindAt(event), distance + earlierTimers));
+                            List.of(event.hold(end - event.nanos)),
+                            kindAt(event, timer, isFirst),
+                            (isFirst ? 0 : distance) + earlierTimers));
                 }
             }
         }
@@ -137,8 +162,11 @@ public final class TimerRaces {
                         .isPresent();
     }
 
-    private Kind kindAt(Event event) {
-        if (event.thread != TEST_THREAD) {
+    /** @param isFirst whether the event is the first one of its thread during the timer's wait */
+    private Kind kindAt(Event event, Wait timer, boolean isFirst) {
+        if (timer.thread == TEST_THREAD) {
+            return isFirst ? Kind.STALL_BEFORE_AWAITED_WORK : Kind.STALL_INSIDE_AWAITED_WORK;
+        } else if (event.thread != TEST_THREAD) {
             return Kind.STALL;
         }
         return isTestClass.test(event.site.code.frame().getClassName())

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.agent.CodeSite;
+import dev.ariadne.sim.hook.thread.SiteHooks;
 import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.schedule.Alternatives;
 import dev.ariadne.sim.schedule.Event;
@@ -96,7 +97,7 @@ final class AlternativeRecorder implements AccessListener {
         boolean hasVariable = target != null
                 && (!isCall
                         || access.isOfAnyPart()
-                        || (access.part == 0
+                        || (access.part < SiteHooks.NAMED_PARTS
                                 && HAS_STATE_IN_JDK.get(target.getClass())
                                 && !(target instanceof ReadWriteLock)));
         event.writes = blocks || access.writes();
@@ -104,7 +105,8 @@ final class AlternativeRecorder implements AccessListener {
         if (blocks && hasVariable && !code.releasesLock()) {
             alternatives.addTarget(event, alternatives.numberOf(BLOCKING));
         }
-        if (isExclusiveLock(access) && code.called().matches("lock(Interruptibly)?")) {
+        if (isExclusiveLock(access)
+                && (code.called().equals("lock") || code.called().equals("lockInterruptibly"))) {
             countLock(access);
         }
     }

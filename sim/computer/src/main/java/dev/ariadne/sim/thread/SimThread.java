@@ -787,6 +787,9 @@ public final class SimThread extends ProcessGuest {
     @Override
     public void meets(Throwable exception, int line, boolean isCaught) {
         if (!killed) {
+            if (exception instanceof AssertionError) {
+                threads.schedule.stallEffects.assertionFails();
+            }
             threads.owner.listener().meets(this, exception, line, isCaught);
         }
     }

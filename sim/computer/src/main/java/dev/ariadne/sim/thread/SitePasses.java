@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongBiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ final class SitePasses implements Pass {
      * callers.
      */
     private static final int PASSES_WITH_CALLERS = 100;
+
+    private static final Pattern STARTS_THREAD = Pattern.compile("start|submit|execute|schedule|invoke|Async");
 
     private final SimThread thread;
     private final Threads threads;
@@ -71,7 +74,7 @@ final class SitePasses implements Pass {
     Optional<StackTraceElement> startLine() {
         return Optional.ofNullable(start)
                 .map(Site::code)
-                .filter(code -> code.called().matches(".*(start|submit|execute|schedule|invoke|Async).*"))
+                .filter(code -> STARTS_THREAD.matcher(code.called()).find())
                 .map(CodeSite::frame);
     }
 

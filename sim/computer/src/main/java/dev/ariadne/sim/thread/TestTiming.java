@@ -25,7 +25,16 @@ final class TestTiming {
     boolean hasPeriodicTask;
 
     /** A timed wait that has begun. */
-    record Begun(TimerRaces.Wait record, long begin, boolean isOfTest) {}
+    record Begun(TimerRaces.Wait record, long begin, Call call) {}
+
+    /**
+     * @param callers the program's frames between a wait and the test
+     * @param userLine the innermost line of the code under test, if that code has chosen the duration
+     */
+    private record Call(
+            Owner owner,
+            List<StackTraceElement> callers,
+            @Nullable StackTraceElement userLine) {}
 
     TestTiming(Threads threads) {
         this.threads = threads;
@@ -42,12 +51,12 @@ final class TestTiming {
         }
         return SimThread.simulate(() -> {
             long now = threads.host.worldNow();
-            Owner owner = ownerOfCall();
-            TimerRaces.Wait wait = new TimerRaces.Wait(thread.number(), now, nanos, owner);
+            Call call = currentCall();
+            TimerRaces.Wait wait = new TimerRaces.Wait(thread.number(), now, nanos, call.owner, call.userLine);
             if (timers.hasCapacity()) {
                 timers.add(wait);
             }
-            return new Begun(wait, now, owner == Owner.TEST);
+            return new Begun(wait, now, call);
         });
     }
 
@@ -58,17 +67,18 @@ final class TestTiming {
                     WALKER.walk(frames -> frames.takeWhile(frame -> !Stacks.isOfProgram(frame.toStackTraceElement()))
                             .noneMatch(frame -> frame.getClassName().startsWith(CompletableFuture.class.getName())
                                     || frame.getMethodName().contains("Fixed")));
-            if (isPlainTask && timers.hasCapacity() && ownerOfCall() == Owner.TEST) {
-                timers.add(new TimerRaces.Wait(0, threads.host.worldNow(), nanos, Owner.TEST));
+            if (isPlainTask && timers.hasCapacity() && currentCall().owner == Owner.TEST) {
+                timers.add(new TimerRaces.Wait(0, threads.host.worldNow(), nanos, Owner.TEST, null));
             }
         });
     }
 
-    void waitEnded(Begun wait, boolean timedOut) {
+    void waitEnded(SimThread thread, Begun wait, boolean timedOut) {
         wait.record.ended(threads.host.worldNow(), timedOut);
-        if (timedOut && wait.isOfTest) {
+        if (timedOut && wait.call.owner == Owner.TEST) {
             effects.testWaitExpired(wait.begin);
         }
+        SimThread.simulate(() -> effects.waitEnded(thread.number(), timedOut, wait.call.callers));
     }
 
     void readsClock() {
@@ -99,21 +109,24 @@ final class TestTiming {
         effects.stalled(threads.host.worldNow(), nanos, isOfTest);
     }
 
-    private Owner ownerOfCall() {
-        List<StackTraceElement> callers = WALKER.walk(frames -> frames.map(StackFrame::toStackTraceElement)
+    private Call currentCall() {
+        List<StackTraceElement> all = WALKER.walk(frames -> frames.map(StackFrame::toStackTraceElement)
                 .filter(Stacks::isOfProgram)
                 .limit(40)
                 .toList());
-        for (int i = 0; i < callers.size(); i++) {
-            String type = callers.get(i).getClassName();
-            if (TestLibraries.waitsForTest(type)) {
-                return Owner.TEST;
-            } else if (threads.owner.isBesideEntryClass(type)) {
-                return i == 0 ? Owner.TEST : Owner.CALL_OF_TEST;
-            } else if (threads.owner.isUserClass(type)) {
-                return Owner.CODE_UNDER_TEST;
+        List<StackTraceElement> callers = all.stream()
+                .takeWhile(frame -> !threads.owner.isBesideEntryClass(frame.getClassName()))
+                .toList();
+        for (StackTraceElement frame : callers) {
+            if (TestLibraries.waitsForTest(frame.getClassName())) {
+                return new Call(Owner.TEST, callers, null);
+            } else if (threads.owner.isUserClass(frame.getClassName())) {
+                return new Call(Owner.CODE_UNDER_TEST, callers, frame);
             }
         }
-        return callers.isEmpty() && hasPeriodicTask ? Owner.PERIODIC_TASK : Owner.CODE_UNDER_TEST;
+        if (callers.size() < all.size()) {
+            return new Call(callers.isEmpty() ? Owner.TEST : Owner.CALL_OF_TEST, callers, null);
+        }
+        return new Call(all.isEmpty() && hasPeriodicTask ? Owner.PERIODIC_TASK : Owner.CODE_UNDER_TEST, callers, null);
     }
 }

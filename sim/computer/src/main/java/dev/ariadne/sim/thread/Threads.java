@@ -7,6 +7,7 @@ import dev.ariadne.sim.schedule.Frameworks;
 import dev.ariadne.sim.schedule.LagGenerator;
 import dev.ariadne.sim.schedule.MachineSites;
 import dev.ariadne.sim.schedule.Schedule;
+import dev.ariadne.sim.schedule.ScheduleCost;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.text.Secrets;
@@ -64,7 +65,7 @@ public final class Threads {
     final Callers callers;
     final WorkCounter work = new WorkCounter();
 
-    /** Null unless the run has a probe, or has a planned schedule and is traced or searches for data races. */
+    /** Null unless the run has a probe, or has a planned schedule and is traced or lists its alternatives. */
     final @Nullable AccessListener accesses;
 
     /** Null unless the threads of this process may stall. */
@@ -147,8 +148,7 @@ public final class Threads {
         } else if (activities.isOn()) {
             accesses = new SwitchRecorder(host, schedule);
         } else {
-            accesses =
-                    schedule.strategies.searchesDataRaces() ? new AlternativeRecorder(schedule.alternatives()) : null;
+            accesses = schedule.listsAlternatives() ? new AlternativeRecorder(schedule.alternatives()) : null;
         }
         timing = schedule.permitsStalls(host.id()) ? new TestTiming(this) : null;
         startNanos = host.now();
@@ -248,6 +248,7 @@ public final class Threads {
         simulated.settle(thread);
         all.add(simulated);
         work.changeBacklog(1);
+        schedule.addOverhead(ScheduleCost.THREAD);
         peak = Math.max(peak, all.size());
         makeReady(simulated);
         return simulated;

@@ -98,7 +98,7 @@ final class Waits {
             thread.computation.synchronizes();
         }
         if (timing != null && timed != null) {
-            timing.waitEnded(timed, timedOut);
+            timing.waitEnded(thread, timed, timedOut);
         }
         long held = heldTime.nanos() - heldBefore;
         // A background thread that sleeps may be a watchdog.

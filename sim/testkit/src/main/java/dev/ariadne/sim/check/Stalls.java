@@ -1,23 +1,60 @@
 package dev.ariadne.sim.check;
 
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.schedule.StallEffects;
+import dev.ariadne.sim.thread.Stacks;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Decides whether the failure of a test in which a thread has stalled is a finding. */
 @Internal
 public final class Stalls {
+    /** A timer can also interrupt a thread, cancel a task or close a connection. */
+    private static final List<Class<?>> TYPES =
+            List.of(TimeoutException.class, InterruptedException.class, CancellationException.class, IOException.class);
+
+    private static final Pattern WORDS = Pattern.compile("(?i)timed?[ _-]?out|deadline");
+
+    /** These classes wait for a task's time in one method, and run the task in another. */
+    private static final Pattern JDK_TIMERS =
+            Pattern.compile("java\\.util\\.(TimerThread|concurrent\\.(ScheduledThreadPoolExecutor|DelayScheduler)).*");
+
     private Stalls() {}
 
     /**
-     * A stall is a fault, so a call may fail with any exception that is not a programming error. Libraries have no common type for their timeouts.
+     * A stall is a fault, so a call may fail with a timeout exception.
      *
      * @param end the observation that has ended the run
+     * @param isProbe whether the run is meant to show if the test asserts that a wait of its thread succeeds
      */
-    public static boolean excuse(StallEffects stalls, Observation end) {
+    public static boolean excuse(StallEffects stalls, Observation end, boolean isProbe) {
         // An assertion such as assertDoesNotThrow may have wrapped the exception.
-        Throwable root = Iterables.getLast(ProgrammingErrors.chain(end.where()));
+        List<Throwable> chain = ProgrammingErrors.chain(end.where());
+        Throwable root = Iterables.getLast(chain);
         return stalls.breakTest()
-                || (root instanceof Exception && ProgrammingErrors.find(root).isEmpty());
+                || (isProbe && stalls.failsAtOnce())
+                || (root instanceof Exception
+                        && ProgrammingErrors.find(root).isEmpty()
+                        && chain.stream().anyMatch(each -> each instanceof Exception && mayBeTimeout(each, stalls)));
+    }
+
+    /** Libraries have no common type for their timeouts, so every exception counts that comes from a timer or from a method whose wait has expired. */
+    private static boolean mayBeTimeout(Throwable thrown, StallEffects stalls) {
+        StackTraceElement[] stack = Stacks.of(thrown);
+        return stack.length == 0
+                || TYPES.stream().anyMatch(type -> type.isInstance(thrown))
+                || WORDS.matcher(thrown.getClass().getSimpleName() + " "
+                                + Objects.requireNonNullElse(TraceHooks.messageOf(thrown), ""))
+                        .find()
+                || Stream.of(stack)
+                        .anyMatch(frame -> stalls.hasTimedOutIn(frame)
+                                || JDK_TIMERS.matcher(frame.getClassName()).matches());
     }
 }

@@ -180,6 +180,12 @@ public final class Simulator {
         if (spec.isOn(Knob.PRIORITIES)) {
             schedule.strategies.usePriorities();
         }
+        if (spec.isOn(Knob.ALTERNATIVES)) {
+            schedule.listAlternatives();
+        }
+        if (spec.isOn(Knob.LATE_THREADS)) {
+            schedule.strategies.useLateThreads();
+        }
         Maps.filterKeys(given.knobs(), Knob.SAVED_LINES::matches).values().forEach(schedule.lines()::add);
         nemesis.aimWith(schedule);
         if (trace.keepsSteps()) {
@@ -284,7 +290,9 @@ public final class Simulator {
         if (end != null && end.check() == GenericCheck.DATA_RACE) {
             faults.saveKnob(Knob.RACE_DETECTOR, "true");
         }
-        if (end != null && schedule.stallEffects.hasStall() && Stalls.excuse(schedule.stallEffects, end)) {
+        if (end != null
+                && schedule.stallEffects.hasStall()
+                && Stalls.excuse(schedule.stallEffects, end, spec.isOn(Knob.TOLERATED_FAILURES))) {
             alarms.discardAll();
             hasReturned = false;
         }
@@ -570,7 +578,7 @@ public final class Simulator {
     }
 
     private void overBudget(String what) {
-        violated(FailureType.BUDGET.label, what + denials());
+        violated(FailureType.BUDGET.label, what + (machines == null ? "" : machines.describeLoops()) + denials());
     }
 
     /** Returns the files and calls that native programs were denied, for the end of the message of a stalled run. */

@@ -31,7 +31,7 @@ public enum Knob {
     TOLERATED_FAILURES(
             "tolerated-failures",
             FALSE,
-            "The pace of a dense run may explain a failed operation. Further runs decide whether it does."),
+            "The pace of a dense run, or a stall, may explain a failure. Further runs decide whether it does."),
     RANDOM_ROUNDS(
             "random-rounds",
             "The seed generates the thread switches of this many first rounds of a dense run, even if `scheduling` is `planned`."),
@@ -40,6 +40,14 @@ public enum Knob {
             "Threads also switch at plain fields and inside the JDK's collections, and the reads of your own code can be stale."),
     SHORT_HOLDS("short-holds", FALSE, "Holds last at most 0.2 ms, unless the test calls `sim.holdThreads`."),
     PRIORITIES("priorities", FALSE, "Threads have random priorities, instead of random holds."),
+    LATE_THREADS(
+            "late-threads",
+            FALSE,
+            "The threads of one kind wait until the others have blocked, instead of random holds."),
+    ALTERNATIVES(
+            "alternatives",
+            FALSE,
+            "The run lists the schedules that differ from it by one switch. Only the plan of a run that hung has this knob."),
     STALLS("stalls", FALSE, "In a test on a machine, a hold of more than 1 ms is a [stall](races.md#timers)."),
     RACE_DETECTOR("race-detector", FALSE, "The run has the [race detector](races.md#the-race-detector)."),
     REQUEST_RACES(

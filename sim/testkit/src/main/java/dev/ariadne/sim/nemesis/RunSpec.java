@@ -199,6 +199,7 @@ public record RunSpec(Plan given, Branch branch) {
                         || Knob.BRIEF_LOAD.matches(name)
                         || Knob.SHORT_HOLDS.matches(name)
                         || Knob.PRIORITIES.matches(name)
+                        || Knob.LATE_THREADS.matches(name)
                         || Knob.STALLS.matches(name)
                         || (isOfCostlySweep(name) && load() != Load.LIGHT_IF_COSTLY)
                         || Knob.PAUSED_ROUNDS.matches(name)
@@ -255,6 +256,15 @@ public record RunSpec(Plan given, Branch branch) {
         return with(Knob.PRIORITIES, "true");
     }
 
+    public RunSpec withLateThreads() {
+        return with(Knob.LATE_THREADS, "true");
+    }
+
+    /** Returns this planned run with a record of its conflicts, from which a search derives further schedules. */
+    public RunSpec listingAlternatives() {
+        return with(Knob.ALTERNATIVES, "true");
+    }
+
     /** Returns this run with a record of its timers. Its long holds count as stalls. */
     public RunSpec withStalls() {
         return with(Knob.STALLS, "true");
@@ -291,7 +301,7 @@ public record RunSpec(Plan given, Branch branch) {
         return with(Knob.PAUSED_ROUNDS, "true");
     }
 
-    /** Returns this dense run with no finding for a failure without a fault. The run's own plan keeps the knob only if it has had such a failure. */
+    /** Returns this run with no finding for a failure that its dense pace or its stall may explain. The plan of a dense run keeps the knob only if it has had such a failure. */
     public RunSpec toleratingFailures() {
         return with(Knob.TOLERATED_FAILURES, "true");
     }

@@ -1,15 +1,19 @@
 package dev.ariadne.sim.nemesis;
 
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.Switch;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Converts between the scheduling decisions of a run and the lines of a plan. */
 @Internal
 public final class Switches {
+    private static final int CROWD_MIN = 16;
+
     private Switches() {}
 
     public static boolean isSwitch(TimedFault line) {
@@ -28,6 +32,24 @@ public final class Switches {
     /** Returns the lines of a plan other than its thread switches. */
     public static List<TimedFault> otherFaults(Plan plan) {
         return plan.faults().stream().filter(line -> !isSwitch(line)).toList();
+    }
+
+    /** Returns whether a plan has nothing but switches, most of which hold many threads in the same way at consecutive passes of one site. */
+    public static boolean isCrowd(Plan plan) {
+        List<TimedFault> lines = plan.faults();
+        if (lines.size() < CROWD_MIN
+                || plan.listsOperations()
+                || !otherFaults(plan).isEmpty()
+                || !(Iterables.getLast(lines).fault() instanceof Fault.Hold last)) {
+            return false;
+        }
+        int size = Math.max(CROWD_MIN, lines.size() * 3 / 4);
+        return last.nanos() > 0
+                && last.nth() >= size
+                && IntStream.range(1, size)
+                        .allMatch(back -> lines.get(lines.size() - 1 - back)
+                                .fault()
+                                .equals(new Fault.Hold(last.node(), last.site(), last.nth() - back, last.nanos())));
     }
 
     /** Returns a plan in which threads switch only as the given plan lines specify. */

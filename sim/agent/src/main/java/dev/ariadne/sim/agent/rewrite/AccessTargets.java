@@ -1,6 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.rules.Rules;
+import dev.ariadne.sim.hook.thread.SiteHooks;
 import dev.ariadne.sim.library.TestLibraries;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -22,6 +23,8 @@ final class AccessTargets {
     /** Matches the types whose methods access a field or an element of their first argument. */
     private static final Pattern HANDLES =
             Pattern.compile(VAR_HANDLE + "|java/util/concurrent/atomic/.*FieldUpdater|(sun|jdk/internal)/misc/Unsafe");
+
+    private static final Pattern ATOMIC_ARRAYS = Pattern.compile("java/util/concurrent/atomic/Atomic\\w+Array");
 
     private final MethodVisitor out;
     private final Hierarchy hierarchy;
@@ -65,16 +68,23 @@ final class AccessTargets {
     }
 
     /**
-     * A call of a method of the JDK accesses the whole receiver, even if a class of the program has inherited that method. The methods of a program
+     * A call of a method of the JDK accesses the whole receiver or one element of an atomic array, even if a class of the program has inherited that method. The methods of a program
      * report their own accesses, but those of a mock do not. Calls of one such method therefore count as accesses to one part of the receiver.
      */
     void call(String type, String name, String descriptor) {
         Type[] arguments = Type.getArgumentTypes(descriptor);
         boolean isHandle = HANDLES.matcher(type).matches();
+        String jdkClass = jdkClassOf(type, name + descriptor);
+        boolean isOfArray = jdkClass != null && ATOMIC_ARRAYS.matcher(jdkClass).matches();
         int values = name.contains("ompareAnd") ? 2 : name.contains("And") || !name.startsWith("get") ? 1 : 0;
         below(arguments, () -> {
-            if (!isHandle) {
-                reportTop(jdkClassOf(type, name + descriptor) == null ? name + "()" : "");
+            if (isOfArray && descriptor.startsWith("(I")) {
+                out.visitInsn(Opcodes.DUP);
+                out.visitVarInsn(Opcodes.ILOAD, operands.slotOf(arguments, 0));
+                report();
+                return;
+            } else if (!isHandle) {
+                reportTop(jdkClass == null || (isOfArray && name.equals("length")) ? name + "()" : "");
                 return;
             } else if (arguments.length > values && Operands.isReference(arguments[0])) {
                 out.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, 0));
@@ -146,6 +156,6 @@ final class AccessTargets {
 
     /** A cached class must agree with those of later JVMs, so the number is a hash. The number 0 stands for the whole object. */
     private static int numberOf(String part) {
-        return part.isEmpty() ? 0 : (part.hashCode() & Integer.MAX_VALUE) | 1 << 30;
+        return part.isEmpty() ? 0 : (part.hashCode() & Integer.MAX_VALUE) | SiteHooks.NAMED_PARTS;
     }
 }

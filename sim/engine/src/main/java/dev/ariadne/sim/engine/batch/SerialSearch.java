@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 /** The search of an ordinary test: its seeds, followed by the thread schedules that a batch would add. The caller performs one run at a time. */
 public final class SerialSearch {
     private final SmallTestSchedules smallTest;
+    private final ThreadSchedules schedules;
     private final RunModifier runs;
     private final Search search;
     private final Supplier<Deadline> deadline;
@@ -33,11 +34,13 @@ public final class SerialSearch {
         smallTest = new SmallTestSchedules(!options.hasDeadline());
         SeedSupply supply = new SeedSupply(seeds);
         List<Scheduler.Source> sources = new ArrayList<>(List.of(new RandomFaults(supply, seeds.size(), 0)));
+        boolean repeatsSeeds = options.get(SimOption.DATA_RACES).isEmpty();
+        boolean isDense = options.isOn(SimOption.SWEEP, true) && options.isOn(SimOption.DENSE, true);
+        schedules = new ThreadSchedules(supply, seeds.size(), isDense, repeatsSeeds);
         if (options.isOn(SimOption.DATA_RACES, true)) {
-            boolean repeatsSeeds = options.get(SimOption.DATA_RACES).isEmpty();
             sources.add(smallTest);
-            sources.add(new ThreadSchedules(supply, seeds.size(), /* allowsDenseRuns= */ false, repeatsSeeds));
         }
+        sources.add(schedules);
         runs = new RunModifier(
                 new Scheduler(sources), new RunModifier.Settings(VariedRuns.Share.NONE, /* detectsRaces= */ true));
         search = new Search(runner, runs, runner.hang, (spec, run) -> true);
@@ -46,7 +49,9 @@ public final class SerialSearch {
     /** Returns the next run. Its result must be passed to {@link #ended}. */
     public Optional<RunSpec> next() {
         Optional<RunSpec> next = search.peek();
-        return next.filter(any -> !isAdditional() || !deadline.get().hasPassed());
+        return next.filter(any -> !isAdditional()
+                || schedules.hasUndecidedFailure()
+                || !deadline.get().hasPassed());
     }
 
     /** Returns whether the run that {@link #next} has returned is not one of the test's seeds. */

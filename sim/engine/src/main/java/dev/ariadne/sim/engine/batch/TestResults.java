@@ -91,7 +91,7 @@ public final class TestResults {
     }
 
     /** @param isAdditional whether the run comes in addition to the seeds, so that it counts in the totals only if it fails the test */
-    Optional<Finding> add(RunSpec spec, RunResult run, boolean isAdditional) {
+    public Optional<Finding> add(RunSpec spec, RunResult run, boolean isAdditional) {
         Optional<Finding> failure = findings.decide(spec, run);
         Sim sim = run instanceof Ended ended ? ended.sim() : null;
         coverage.addSchedule(spec, run);

@@ -49,7 +49,9 @@ final class HoldNarrowing {
     /** Returns a run that fails in the same way, with narrower holds. */
     static Ended narrow(Variants variants, Ended failed) {
         HoldNarrowing narrowing = new HoldNarrowing(variants, failed);
-        if (!narrowing.lengthenOne()) {
+        if (Switches.isCrowd(failed.plan())) {
+            narrowing.narrow(failed.plan().faults().size() - 1); // the other threads run the same code
+        } else if (!narrowing.lengthenOne()) {
             narrowing.narrowEach();
         }
         return narrowing.failed;

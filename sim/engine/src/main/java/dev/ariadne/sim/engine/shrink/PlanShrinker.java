@@ -68,6 +68,10 @@ public final class PlanShrinker implements Plans.Reduction {
 
     private Shrunk shrink() {
         Plan whole = failed.plan();
+        if (Switches.isCrowd(whole)) {
+            keepFirstHolds(whole);
+            return new Shrunk(smallest, isMinimal, otherFailures);
+        }
         Plan early = lastFaults(whole.upTo(failedAt));
         Plan left = runner.plans().shrink(whole, early, this);
         if (runner.plans().allowExperiments()) {
@@ -81,6 +85,23 @@ public final class PlanShrinker implements Plans.Reduction {
         }
         progress.clear();
         return new Shrunk(smallest, isMinimal, otherFailures);
+    }
+
+    /** A crowd's failure needs the hold of every thread that arrives before it, so removing the holds one at a time would only take many slow runs. */
+    private void keepFirstHolds(Plan plan) {
+        int passing = -1;
+        for (int failing = plan.faults().size(); failing - passing > 1; ) {
+            int count = (passing + failing) / 2;
+            if (fails(plan.withFaults(plan.faults().subList(0, count)))) {
+                failing = count;
+            } else {
+                passing = count;
+            }
+        }
+        if (!smallest.plan().equals(plan) && !Switches.isCrowd(smallest.plan())) {
+            runner.plans().shrink(smallest.plan(), smallest.plan(), this);
+        }
+        progress.clear();
     }
 
     /**

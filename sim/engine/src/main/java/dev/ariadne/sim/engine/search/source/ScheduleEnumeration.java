@@ -1,7 +1,9 @@
 package dev.ariadne.sim.engine.search.source;
 
+import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.ariadne.sim.nemesis.Plan;
@@ -24,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,12 @@ final class ScheduleEnumeration {
     private static final int CANDIDATES_MAX = 200_000;
 
     private static final int REPETITION_RANK = 2;
+
+    /** Most bugs need one switch, so no such schedule waits for the less promising ones with several switches. */
+    private static final int ONE_SWITCH_RANK_MAX = 5;
+
+    /** A group has already used several switches, so further ones come later. */
+    private static final int GROUP_RANK = 2;
 
     /**
      * A plan that the search has yet to run.
@@ -56,6 +65,7 @@ final class ScheduleEnumeration {
     private final Map<RunSpec, Candidate> running = new LinkedHashMap<>();
     private final Set<Long> signatures = new LinkedHashSet<>();
     private final Set<Long> states = new LinkedHashSet<>();
+    private final Multiset<Long> places = LinkedHashMultiset.create();
     private final Set<String> racingSites = new LinkedHashSet<>();
 
     /** The holds at shared objects, by the name of a site that has had no conflict so far. */
@@ -66,11 +76,19 @@ final class ScheduleEnumeration {
     /** The numbers of switches of the schedules that are known, but have not run. */
     private final Multiset<Integer> open = TreeMultiset.create();
 
-    /** The stalls inside a step of the test wait until the stalls between its steps have shown that the test tolerates being slow. */
-    private final List<Candidate> deferred = new ArrayList<>();
+    private final List<StallGate<Candidate>> gates = List.of(
+            new StallGate<>(
+                    Kind.STALL_BETWEEN_STEPS,
+                    Kind.STALL_INSIDE_STEP,
+                    "No periodic task ran during a call of the test's thread, because the test fails if that thread is slow."),
+            new StallGate<>(
+                    Kind.STALL_BEFORE_AWAITED_WORK,
+                    Kind.STALL_INSIDE_AWAITED_WORK,
+                    "No wait of the test's thread expired in the middle of the awaited work, because the test asserts that its wait succeeds."));
 
-    private int openStallsBetweenSteps;
-    private boolean dependsOnTiming;
+    /** Whether a timed wait has expired in any run, by its line in the code under test. */
+    private final Map<String, Boolean> timeouts = new TreeMap<>();
+
     private int suggested;
 
     /** @param first the plan of a run of the test */
@@ -81,12 +99,18 @@ final class ScheduleEnumeration {
 
     private void add(Candidate candidate) {
         open.add(candidate.switches);
-        if (candidate.is(Kind.STALL_INSIDE_STEP)) {
-            deferred.add(candidate);
-        } else if (candidates.size() < CANDIDATES_MAX) {
-            openStallsBetweenSteps += candidate.is(Kind.STALL_BETWEEN_STEPS) ? 1 : 0;
-            candidates.add(candidate);
+        if (candidates.size() >= CANDIDATES_MAX) {
+            return;
         }
+        for (StallGate<Candidate> gate : gates) {
+            if (candidate.is(gate.withheld)) {
+                gate.withhold(candidate);
+                return;
+            } else if (candidate.is(gate.probe)) {
+                gate.probeAdded();
+            }
+        }
+        candidates.add(candidate);
     }
 
     /** Returns whether a schedule is left, or a running one may still suggest another. */
@@ -96,8 +120,8 @@ final class ScheduleEnumeration {
 
     Optional<RunSpec> next() {
         Candidate candidate = candidates.poll();
-        for (; candidate != null && isRepetition(candidate); candidate = candidates.poll()) {
-            finish(candidate);
+        for (; candidate != null && isPointless(candidate); candidate = candidates.poll()) {
+            finish(candidate, /* hasPassed= */ true);
         }
         if (candidate == null) {
             return Optional.empty();
@@ -109,17 +133,20 @@ final class ScheduleEnumeration {
         RunSpec run = RunSpec.replaying(Switches.withOnly(first, lines))
                 .searchingDataRaces()
                 .withRaceDetector()
-                .withStalls();
+                .withStalls()
+                .listingAlternatives();
+        run = candidate.is(Kind.STALL_BEFORE_AWAITED_WORK) ? run.toleratingFailures() : run;
         if (running.putIfAbsent(run, candidate) != null) {
-            finish(candidate); // two groups can have the same holds
+            finish(candidate, /* hasPassed= */ true); // two groups can have the same holds
             return next();
         }
         return Optional.of(run);
     }
 
-    private boolean isRepetition(Candidate candidate) {
+    private boolean isPointless(Candidate candidate) {
         Alternative last = candidate.last;
-        return last != null && last.state() != Alternatives.UNKNOWN_STATE && !states.add(last.state());
+        return (last != null && last.state() != Alternatives.UNKNOWN && !states.add(last.state()))
+                || gates.stream().anyMatch(gate -> gate.hasFailed() && candidate.is(gate.withheld));
     }
 
     boolean isRunning(RunSpec run) {
@@ -132,23 +159,20 @@ final class ScheduleEnumeration {
         if (parent == null) {
             return;
         }
-        if (parent.is(Kind.STALL_BETWEEN_STEPS) && !hasReturned) {
-            dependsOnTiming = true;
-        }
         Alternatives found = schedule.alternatives();
+        found.timers.expiryByLine().forEach((line, hasExpired) -> timeouts.merge(line, hasExpired, Boolean::logicalOr));
         if (hasReturned) {
             List<Alternative> all = new ArrayList<>(found.list());
             if (!schedule.stallEffects.hasStall() && parent.switches <= 1) {
                 found.stalls().stream().filter(this::isNewStall).forEach(all::add);
             }
-            // A run that repeats an order of the conflicts has switched at another place, so its alternatives can still
-            // differ.
+            // A run that repeats an order of the conflicts has switched elsewhere, so its alternatives can differ.
             int rank = parent.rank + (signatures.add(found.signature()) ? 0 : REPETITION_RANK);
+            rank += parent.is(Kind.GROUP) ? GROUP_RANK : 0;
             for (Alternative each : all) {
-                offer(
-                        new Candidate(
-                                run.given().faults(), each, parent.switches + 1, rank + rankOf(each), suggested++),
-                        each);
+                int own = Math.min(rank, rankOfPlace(each)) + rankOf(each);
+                own = parent.switches == 0 ? Math.min(own, ONE_SWITCH_RANK_MAX) : own;
+                offer(new Candidate(run.given().faults(), each, parent.switches + 1, own, suggested++), each);
             }
             if (found.hasOmittedEvent()) {
                 open.add(parent.switches + 1);
@@ -156,7 +180,10 @@ final class ScheduleEnumeration {
         } else if (!schedule.stallEffects.hasStall()) {
             open.add(parent.switches + 1); // an assumption or an accepted finding has ended the run
         }
-        finish(parent);
+        // A timeout exception leaves the other stalls meaningful, because it is not a finding in any of them.
+        finish(
+                parent,
+                hasReturned || (parent.is(Kind.STALL_BEFORE_AWAITED_WORK) && !schedule.stallEffects.failsAtOnce()));
     }
 
     private void offer(Candidate candidate, Alternative last) {
@@ -176,25 +203,42 @@ final class ScheduleEnumeration {
         return stallPlaces.add(new Switch(hold.machine(), hold.site(), hold.nth(), hold.nanos() / 1_000_000));
     }
 
-    private void finish(Candidate candidate) {
+    private void finish(Candidate candidate, boolean hasPassed) {
         open.remove(candidate.switches);
-        openStallsBetweenSteps -= candidate.is(Kind.STALL_BETWEEN_STEPS) ? 1 : 0;
-        if (dependsOnTiming) {
-            deferred.forEach(dropped -> open.remove(dropped.switches));
-            deferred.clear();
-        } else if (openStallsBetweenSteps == 0) {
-            candidates.addAll(deferred);
-            deferred.clear();
+        for (StallGate<Candidate> gate : gates) {
+            if (candidate.is(gate.probe)) {
+                gate.probeEnded(hasPassed);
+            }
+            candidates.addAll(gate.release());
         }
+    }
+
+    /**
+     * A thread reaches some code only after certain switches, for example when it retries or helps another thread. The first holds at such a place
+     * therefore come early, however many switches precede them.
+     */
+    private int rankOfPlace(Alternative hold) {
+        return hold.kind() != Kind.RACE && hold.kind() != Kind.DISTANT_RACE
+                ? Integer.MAX_VALUE
+                : 1 + 2 * doublings(places.add(hold.place(), 1));
+    }
+
+    private static int doublings(int count) {
+        return Integer.SIZE - Integer.numberOfLeadingZeros(count);
     }
 
     /** A race that a hold can show must not be found through a stale read, whose report would suggest the wrong remedy. */
     private static int rankOf(Alternative alternative) {
-        int doublings = Integer.SIZE - Integer.numberOfLeadingZeros(alternative.repetition());
-        return doublings
+        return doublings(alternative.repetition())
                 + switch (alternative.kind()) {
+                    case LATE_START -> 0;
                     case RACE, GROUP -> 2;
-                    case SURPRISE, STALL, STALL_BETWEEN_STEPS, STALL_INSIDE_STEP -> 3;
+                    case SURPRISE,
+                            STALL,
+                            STALL_BETWEEN_STEPS,
+                            STALL_INSIDE_STEP,
+                            STALL_BEFORE_AWAITED_WORK,
+                            STALL_INSIDE_AWAITED_WORK -> 3;
                     case DISTANT_RACE, SHARED, CONTESTED -> 4;
                 };
     }
@@ -204,8 +248,15 @@ final class ScheduleEnumeration {
         return open.stream().mapToInt(switches -> switches - 1).findFirst();
     }
 
-    /** Returns whether the test fails if its own thread is slow, so that no periodic task was run inside its steps. */
-    boolean dependsOnTiming() {
-        return dependsOnTiming;
+    /** Returns a sentence about each kind of race with a timer that the search has omitted. */
+    List<String> omittedTimers() {
+        List<String> omissions = new ArrayList<>();
+        gates.stream().filter(StallGate::hasFailed).forEach(gate -> omissions.add(gate.omission));
+        Set<String> lines =
+                Maps.filterValues(timeouts, hasExpired -> !hasExpired).keySet();
+        if (!lines.isEmpty()) {
+            omissions.add("The timeouts at these lines never expired: " + String.join(", ", lines));
+        }
+        return omissions;
     }
 }

@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches the schedules of a test that has threads but no faults. A {@link ScheduleEnumeration} shares a budget of counted work with random schedules,
- * which have many switches, and half of which have thread priorities.
+ * which have many switches. Some of those have thread priorities or late threads.
  */
 public final class SmallTestSchedules implements Scheduler.Source {
-    /** This much work permits about 300 short runs, which take up to three CPU-seconds. A higher value slows every correct test down, and {@code SmallTestSearchTest} shows the misses of a lower one. */
-    private static final long BUDGET = 1_400_000;
+    /** This much work permits about 350 short runs, which take two to three CPU-seconds. A higher value slows every correct test down, and {@code SmallTestSearchTest} shows the misses of a lower one. */
+    private static final long BUDGET = 1_300_000;
 
     /** The search also ends when the setups and the static initializers of its runs have taken this many budgets. */
     private static final int SETUP_BUDGETS = 2;
 
     /** The start and the end of a run cost as much as this work. */
-    private static final long RUN_COST = 4_000;
+    private static final long RUN_COST = 2_000;
 
     /** The random schedules get one part in this many of the work, once the enumeration has had a head start of one such part of the budget. */
     private static final int RANDOM_SHARE = 4;
@@ -38,6 +38,9 @@ public final class SmallTestSchedules implements Scheduler.Source {
 
     /** A test gets at least one random schedule unless one of its runs costs more than the budget. */
     private static final long RUN_COST_MAX = BUDGET;
+
+    /** The search chooses this many runs in advance, and more in a long search. A higher value keeps more threads busy, but delays the deeper schedules. */
+    private static final int RUNNING_MAX = 6;
 
     private final boolean hasBudget;
     private final Set<RunSpec> sampling = new LinkedHashSet<>();
@@ -55,6 +58,7 @@ public final class SmallTestSchedules implements Scheduler.Source {
     private long spentOnRandom;
     private long spentOnSetups;
     private long latestCost;
+    private long latestRandomCost;
 
     /** @param hasBudget false if a deadline ends the search instead */
     public SmallTestSchedules(boolean hasBudget) {
@@ -78,7 +82,17 @@ public final class SmallTestSchedules implements Scheduler.Source {
     }
 
     private boolean isWithinBudget() {
-        return spent + latestCost * running < BUDGET && spentOnSetups < SETUP_BUDGETS * BUDGET;
+        return spentOrPending() < BUDGET && spentOnSetups < SETUP_BUDGETS * BUDGET;
+    }
+
+    private long spentOrPending() {
+        return spent
+                + (running - sampling.size()) * latestCost
+                + sampling.size() * Math.max(latestCost, latestRandomCost);
+    }
+
+    private long runningMax() {
+        return RUNNING_MAX * (1 + spent / BUDGET);
     }
 
     private boolean mayContinue() {
@@ -87,11 +101,12 @@ public final class SmallTestSchedules implements Scheduler.Source {
 
     @Override
     public Optional<RunSpec> next() {
-        if (isOver || enumeration == null || (randomRuns > 0 && !mayContinue())) {
+        if (isOver || enumeration == null || (randomRuns > 0 && !mayContinue()) || running >= runningMax()) {
             return Optional.empty();
         }
-        boolean isRandomDue =
-                !mayContinue() || (RANDOM_SHARE * spentOnRandom < spent - BUDGET / RANDOM_SHARE && sampling.isEmpty());
+        long pendingRandom = sampling.size() * Math.max(latestCost, latestRandomCost);
+        boolean isRandomDue = !mayContinue()
+                || RANDOM_SHARE * (spentOnRandom + pendingRandom) < spentOrPending() - BUDGET / RANDOM_SHARE;
         boolean isEnumerating = enumerates && !isRandomDue;
         Optional<RunSpec> next = isEnumerating ? enumeration.next() : Optional.empty();
         if (next.isEmpty()
@@ -99,7 +114,9 @@ public final class SmallTestSchedules implements Scheduler.Source {
                 && (randomRuns < RANDOM_AFTER_ALL || enumeration.completeUpTo().isPresent())) {
             RunSpec run =
                     RunSpec.ofSeed(firstSeed + randomRuns).searchingDataRaces().withShortHolds();
-            next = Optional.of(randomRuns++ / 2 % 2 == 0 ? run : run.withPriorities()); // odd and even seeds differ
+            // The index changes every second seed, because odd and even seeds differ.
+            next = Optional.of(
+                    List.of(run, run.withPriorities(), run.withLateThreads()).get(randomRuns++ / 2 % 3));
             sampling.add(next.get());
         }
         running += next.isPresent() ? 1 : 0;
@@ -114,9 +131,14 @@ public final class SmallTestSchedules implements Scheduler.Source {
         } else if (enumeration != null && (isRandom || enumeration.isRunning(spec))) {
             ScheduleCost cost = Simulator.of(ended.sim()).schedule().cost();
             running--;
-            latestCost = RUN_COST + cost.concurrent();
-            spent += latestCost;
-            spentOnRandom += isRandom ? latestCost : 0;
+            long work = RUN_COST + cost.concurrent();
+            spent += work;
+            if (isRandom) {
+                latestRandomCost = work;
+                spentOnRandom += work;
+            } else {
+                latestCost = work;
+            }
             spentOnSetups += cost.total() - cost.concurrent();
             enumeration.ended(spec, Simulator.of(ended.sim()).schedule(), run.hasReturned());
         } else if (enumeration == null && !isOver && !(run instanceof RunResult.Skipped)) {
@@ -177,9 +199,8 @@ public final class SmallTestSchedules implements Scheduler.Source {
                                             ? "the time was up."
                                             : "a run was too long or ended early."));
         }
-        if (enumeration != null && enumeration.dependsOnTiming()) {
-            omissions.add(
-                    "No periodic task ran during a call of the test's thread, because the test fails if that thread is slow.");
+        if (enumeration != null) {
+            omissions.addAll(enumeration.omittedTimers());
         }
         return omissions;
     }

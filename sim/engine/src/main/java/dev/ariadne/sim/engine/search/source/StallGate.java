@@ -1,0 +1,56 @@
+package dev.ariadne.sim.engine.search.source;
+
+import dev.ariadne.sim.schedule.Alternatives.Kind;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Withholds one kind of stalls until simpler stalls have shown that the test tolerates the delay itself. If such a probe fails, the test relies on its
+ * timing, and the failure of a withheld stall would say nothing about the code under test.
+ *
+ * @param <T> a schedule that has yet to run
+ */
+final class StallGate<T> {
+    final Kind probe;
+    final Kind withheld;
+
+    /** Tells the user what a failed probe has left unchecked. */
+    final String omission;
+
+    private final List<T> waiting = new ArrayList<>();
+    private int openProbes;
+    private boolean hasFailed;
+
+    StallGate(Kind probe, Kind withheld, String omission) {
+        this.probe = probe;
+        this.withheld = withheld;
+        this.omission = omission;
+    }
+
+    void withhold(T schedule) {
+        waiting.add(schedule);
+    }
+
+    void probeAdded() {
+        openProbes++;
+    }
+
+    void probeEnded(boolean hasPassed) {
+        openProbes--;
+        hasFailed |= !hasPassed;
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    /** Removes and returns the withheld schedules, once the probes have decided. */
+    List<T> release() {
+        if (openProbes > 0 && !hasFailed) {
+            return List.of();
+        }
+        List<T> released = List.copyOf(waiting);
+        waiting.clear();
+        return released;
+    }
+}
