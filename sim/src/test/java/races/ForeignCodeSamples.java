@@ -213,6 +213,21 @@ class ForeignCodeSamples {
                 });
     }
 
+    /** The other thread reads the counter only if the loop is interrupted, so the first run shows no conflict on it. */
+    @Test
+    void laterPassWithoutConflict() throws Exception {
+        int[] state = new int[2];
+        Concurrently.run(
+                () -> {
+                    state[0] = 1;
+                    for (int i = 0; i < 5; i++) {
+                        state[1] = i;
+                    }
+                    state[0] = 0;
+                },
+                () -> assertThat(state[0] == 1 && state[1] == 3).as("middle").isFalse());
+    }
+
     @Test
     void workloadOnMachine(Sim sim) {
         var next = new AtomicInteger();
@@ -235,6 +250,15 @@ class ForeignCodeSamples {
                     throw new IllegalStateException("no reply");
                 })
                 .join();
+    }
+
+    @Test
+    void testThrowsAfterItsWait() throws Exception {
+        BlockingQueue<Integer> replies = new LinkedBlockingQueue<>();
+        CompletableFuture.runAsync(() -> replies.add(1));
+        if (Queues.drain(replies, new ArrayList<>(), 1, 300, MILLISECONDS) == 0) {
+            throw new IllegalStateException("no reply");
+        }
     }
 
     @Test

@@ -29,6 +29,7 @@ class ForeignCodeSearchTest {
         "stateAfterTimeout, no free slot",
         "lateConsumer, Deadlock",
         "deepHandshake, [step]",
+        "laterPassWithoutConflict, [middle]",
         "workloadOnMachine, [unique]",
         "swallowedAssertion, Swallowed assertion"
     })
@@ -53,6 +54,7 @@ class ForeignCodeSearchTest {
                 "timeoutReachesTest",
                 "wrappedTimeout",
                 "timerThrowsOwnException",
+                "testThrowsAfterItsWait",
                 "testSchedulesItsCheck",
                 "testWaitsForLessThanTimeout",
                 "testMeasuresTime",

@@ -81,6 +81,7 @@ public final class Alternatives {
     /** The events and the other switches since the last planned switch. */
     private final List<Event> events = new ArrayList<>();
 
+    private final List<Event> earlierEvents = new ArrayList<>();
     private final List<Alternative> surprises = new ArrayList<>();
 
     private int holds;
@@ -184,9 +185,9 @@ public final class Alternatives {
     public void switched(@Nullable Site site) {
         hasSwitch = true;
         latest = null;
+        earlierEvents.addAll(events);
         events.clear();
         surprises.clear();
-        conflicts.switched();
         long surprise = site == null ? 0 : Mixer.mix(site.key + site.passes + site.waits);
         conflicts.signature += surprise;
         states.addSurprise(surprise);
@@ -229,6 +230,15 @@ public final class Alternatives {
             return Kind.SHARED;
         }
         return event.site.code.kind() == CodeSite.Kind.START ? Kind.LATE_START : Kind.valueOf(event.promise.name());
+    }
+
+    /** Returns the names of the sites that race before the last planned switch. That switch may be what has revealed their races. */
+    public List<String> earlierRacingSites() {
+        return earlierEvents.stream()
+                .filter(event -> event.promise == Promise.RACE)
+                .map(event -> event.site.name)
+                .distinct()
+                .toList();
     }
 
     /** Returns the stalls that would let a timer fire earlier in the run. A test that has limited its holds gets none that is longer. */

@@ -52,7 +52,7 @@ final class Conflicts {
         }
     }
 
-    /** The events of a variable since the last planned switch, and the sums of the hashes of all its events. */
+    /** The events of a variable, and the sums of their hashes. */
     static final class History {
         final List<Group> open = new ArrayList<>();
         long writes;
@@ -132,14 +132,5 @@ final class Conflicts {
         event.hash += hash;
         event.target = target;
         event.variable = own;
-    }
-
-    /** Forgets the open events, because no further switch may precede a planned one. */
-    void switched() {
-        for (Target target : targets.values()) {
-            target.all.open.clear();
-            target.ofAnyPart.open.clear();
-            target.parts.values().forEach(part -> part.open.clear());
-        }
     }
 }

@@ -39,18 +39,20 @@ public final class StallEffects {
         breaksTest |= hasStall() && end - Math.max(begin, waitBegin) > TimerRaces.STALL_MIN_NANOS / 2;
     }
 
-    /**
-     * Must be called at the end of each timed wait.
-     *
-     * @param callers the program's frames between the wait and the test
-     */
-    public void waitEnded(int thread, boolean hasExpired, List<StackTraceElement> callers) {
-        if (hasStall() && hasExpired) {
+    /** @param callers the program's frames between the wait and the test */
+    public void waitExpiredIn(List<StackTraceElement> callers) {
+        if (hasStall()) {
             callers.forEach(frame -> timedOutMethods.add(methodOf(frame)));
         }
-        if (thread == TimerRaces.TEST_THREAD) {
-            hasTimedOut = hasStall() && hasExpired;
-        }
+    }
+
+    /**
+     * Must be called at the end of each timed wait of the test's thread.
+     *
+     * @param isOwnTimeout whether the wait has expired after a stall, and the test may have chosen its duration
+     */
+    public void testThreadWaited(boolean isOwnTimeout) {
+        hasTimedOut = isOwnTimeout;
     }
 
     private static String methodOf(StackTraceElement frame) {
@@ -62,11 +64,11 @@ public final class StallEffects {
         return timedOutMethods.contains(methodOf(frame));
     }
 
-    public void assertionFails() {
+    public void testFails() {
         failsAtOnce |= hasTimedOut;
     }
 
-    /** Returns whether an assertion has failed after a timeout of the test's thread, and before any further timed wait of that thread. */
+    /** Returns whether the test has failed after its own timeout, and before any further timed wait of its thread. */
     public boolean failsAtOnce() {
         return failsAtOnce;
     }

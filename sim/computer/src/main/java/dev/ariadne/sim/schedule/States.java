@@ -33,8 +33,8 @@ final class States {
         if (wasHeld) {
             held.remove(Integer.valueOf(event.thread));
         }
-        event.state =
-                Mixer.mix(surprises + 31L * held.hashCode() + event.started) + Mixer.mix(event.site.key + event.thread);
+        event.state = Mixer.mix(surprises + 31L * held.hashCode() + event.started)
+                + Mixer.mix(event.site.key + event.thread + 64 * event.nth);
         events.add(event);
     }
 

@@ -788,7 +788,7 @@ public final class SimThread extends ProcessGuest {
     public void meets(Throwable exception, int line, boolean isCaught) {
         if (!killed) {
             if (exception instanceof AssertionError) {
-                threads.schedule.stallEffects.assertionFails();
+                threads.schedule.stallEffects.testFails();
             }
             threads.owner.listener().meets(this, exception, line, isCaught);
         }

@@ -8,11 +8,14 @@ import dev.ariadne.sim.schedule.TimerRaces.Owner;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes the waits and clock readings of a test from those of the code under test, in a run whose threads may stall. */
 final class TestTiming {
-    private static final StackWalker WALKER = StackWalker.getInstance();
+    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    private static final Pattern DURATION_PARAMETER = Pattern.compile("/(TimeUnit|Duration);.*\\)");
 
     /** Each reading takes a stack walk. A test that measures a duration reads the clock less often. */
     private static final int READINGS_MAX = 2_000;
@@ -78,7 +81,26 @@ final class TestTiming {
         if (timedOut && wait.call.owner == Owner.TEST) {
             effects.testWaitExpired(wait.begin);
         }
-        SimThread.simulate(() -> effects.waitEnded(thread.number(), timedOut, wait.call.callers));
+        SimThread.simulate(() -> {
+            if (timedOut) {
+                effects.waitExpiredIn(wait.call.callers);
+            }
+            if (thread.number() == TimerRaces.TEST_THREAD) {
+                effects.testThreadWaited(timedOut
+                        && effects.hasStall()
+                        && (wait.call.owner != Owner.CODE_UNDER_TEST || hasTestPassedDuration()));
+            }
+        });
+    }
+
+    /** Returns whether the method that the test is calling has a parameter for a duration. */
+    private boolean hasTestPassedDuration() {
+        return WALKER.walk(frames -> frames.filter(frame -> Stacks.isOfProgram(frame.toStackTraceElement()))
+                        .takeWhile(frame -> !threads.owner.isBesideEntryClass(frame.getClassName()))
+                        .reduce((inner, outer) -> outer))
+                .filter(called ->
+                        DURATION_PARAMETER.matcher(called.getDescriptor()).find())
+                .isPresent();
     }
 
     void readsClock() {

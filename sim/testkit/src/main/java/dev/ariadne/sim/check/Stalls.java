@@ -38,11 +38,13 @@ public final class Stalls {
         // An assertion such as assertDoesNotThrow may have wrapped the exception.
         List<Throwable> chain = ProgrammingErrors.chain(end.where());
         Throwable root = Iterables.getLast(chain);
-        return stalls.breakTest()
-                || (isProbe && stalls.failsAtOnce())
-                || (root instanceof Exception
-                        && ProgrammingErrors.find(root).isEmpty()
-                        && chain.stream().anyMatch(each -> each instanceof Exception && mayBeTimeout(each, stalls)));
+        if (root instanceof Exception && ProgrammingErrors.find(root).isEmpty()) {
+            if (chain.stream().anyMatch(each -> each instanceof Exception && mayBeTimeout(each, stalls))) {
+                return true;
+            }
+            stalls.testFails(); // the test may throw an exception instead of an assertion
+        }
+        return stalls.breakTest() || (isProbe && stalls.failsAtOnce());
     }
 
     /** Libraries have no common type for their timeouts, so every exception counts that comes from a timer or from a method whose wait has expired. */

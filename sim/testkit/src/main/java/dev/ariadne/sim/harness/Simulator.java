@@ -578,7 +578,9 @@ public final class Simulator {
     }
 
     private void overBudget(String what) {
-        violated(FailureType.BUDGET.label, what + (machines == null ? "" : machines.describeLoops()) + denials());
+        violated(
+                FailureType.BUDGET.label,
+                what + (machines == null ? "" : machines.describeLoops().replaceFirst("; ", "\n")) + denials());
     }
 
     /** Returns the files and calls that native programs were denied, for the end of the message of a stalled run. */

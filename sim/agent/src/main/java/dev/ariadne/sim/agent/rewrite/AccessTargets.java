@@ -83,8 +83,10 @@ final class AccessTargets {
                 out.visitVarInsn(Opcodes.ILOAD, operands.slotOf(arguments, 0));
                 report();
                 return;
+            } else if (isOfArray && !name.equals("length")) {
+                out.visitInsn(Opcodes.DUP);
             } else if (!isHandle) {
-                reportTop(jdkClass == null || (isOfArray && name.equals("length")) ? name + "()" : "");
+                reportTop(jdkClass == null || isOfArray ? name + "()" : "");
                 return;
             } else if (arguments.length > values && Operands.isReference(arguments[0])) {
                 out.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, 0));

@@ -16,8 +16,10 @@ import dev.ariadne.sim.engine.settings.Options;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.option.SimOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The search of an ordinary test: its seeds, followed by the thread schedules that a batch would add. The caller performs one run at a time. */
@@ -27,10 +29,15 @@ public final class SerialSearch {
     private final RunModifier runs;
     private final Search search;
     private final Supplier<Deadline> deadline;
+    private final Set<Long> seedsLeft;
+
+    /** Whether the deadline has passed, so that only the remaining seeds run. */
+    private boolean isLate;
 
     /** @param deadline is called before the first additional run; its result ends those runs, but not the seeds */
     public SerialSearch(Runner runner, Options options, List<Long> seeds, Supplier<Deadline> deadline) {
         this.deadline = Suppliers.memoize(deadline::get);
+        seedsLeft = new LinkedHashSet<>(seeds);
         smallTest = new SmallTestSchedules(!options.hasDeadline());
         SeedSupply supply = new SeedSupply(seeds);
         List<Scheduler.Source> sources = new ArrayList<>(List.of(new RandomFaults(supply, seeds.size(), 0)));
@@ -49,18 +56,26 @@ public final class SerialSearch {
     /** Returns the next run. Its result must be passed to {@link #ended}. */
     public Optional<RunSpec> next() {
         Optional<RunSpec> next = search.peek();
-        return next.filter(any -> !isAdditional()
-                || schedules.hasUndecidedFailure()
-                || !deadline.get().hasPassed());
+        isLate = isLate
+                || (next.isPresent()
+                        && isAdditional()
+                        && !schedules.hasUndecidedFailure()
+                        && deadline.get().hasPassed());
+        return isLate ? seedsLeft.stream().findFirst().map(RunSpec::ofSeed) : next;
     }
 
     /** Returns whether the run that {@link #next} has returned is not one of the test's seeds. */
     public boolean isAdditional() {
-        return runs.sourceOfOldestRun().isAdditional();
+        return !isLate && runs.sourceOfOldestRun().isAdditional();
     }
 
     public void ended(RunResult run) {
-        search.deliver(run);
+        if (!isAdditional()) {
+            seedsLeft.remove(run.seed());
+        }
+        if (!isLate) {
+            search.deliver(run);
+        }
     }
 
     /** Adds to the results how complete the search has been. */

@@ -107,7 +107,7 @@ final class ScheduleEnumeration {
                 gate.withhold(candidate);
                 return;
             } else if (candidate.is(gate.probe)) {
-                gate.probeAdded();
+                gate.probeAdded(candidate.switches);
             }
         }
         candidates.add(candidate);
@@ -160,8 +160,12 @@ final class ScheduleEnumeration {
             return;
         }
         Alternatives found = schedule.alternatives();
-        found.timers.expiryByLine().forEach((line, hasExpired) -> timeouts.merge(line, hasExpired, Boolean::logicalOr));
+        boolean counts = !schedule.stallEffects.breakTest();
+        found.timers
+                .expiryByLine()
+                .forEach((line, hasExpired) -> timeouts.merge(line, hasExpired && counts, Boolean::logicalOr));
         if (hasReturned) {
+            found.earlierRacingSites().forEach(this::addRacingSite);
             List<Alternative> all = new ArrayList<>(found.list());
             if (!schedule.stallEffects.hasStall() && parent.switches <= 1) {
                 found.stalls().stream().filter(this::isNewStall).forEach(all::add);
@@ -188,14 +192,19 @@ final class ScheduleEnumeration {
 
     private void offer(Candidate candidate, Alternative last) {
         String site = last.changes().get(0).site();
-        if ((last.kind() == Kind.RACE || last.kind() == Kind.DISTANT_RACE) && racingSites.add(site)) {
-            withoutRace.removeAll(site).forEach(this::add);
+        if (last.kind() == Kind.RACE || last.kind() == Kind.DISTANT_RACE) {
+            addRacingSite(site);
         }
         if (last.kind() != Kind.SHARED || racingSites.contains(site)) {
             add(candidate);
         } else if (withoutRace.size() < CANDIDATES_MAX) {
             withoutRace.put(site, candidate);
         }
+    }
+
+    private void addRacingSite(String site) {
+        racingSites.add(site);
+        withoutRace.removeAll(site).forEach(this::add);
     }
 
     private boolean isNewStall(Alternative stall) {
@@ -207,7 +216,7 @@ final class ScheduleEnumeration {
         open.remove(candidate.switches);
         for (StallGate<Candidate> gate : gates) {
             if (candidate.is(gate.probe)) {
-                gate.probeEnded(hasPassed);
+                gate.probeEnded(candidate.switches, hasPassed);
             }
             candidates.addAll(gate.release());
         }

@@ -33,6 +33,9 @@ public final class SmallTestSchedules implements Scheduler.Source {
     /** If the budget has room for fewer runs, random schedules find more. */
     private static final int ENUMERATED_MIN = 20;
 
+    /** The same for the cost of the first enumerated run, which is the first one that observes all accesses. */
+    private static final int OBSERVED_MIN = 8;
+
     /** After a complete enumeration, most random schedules are repetitions. A few of them still find races with I/O. */
     private static final int RANDOM_AFTER_ALL = 12;
 
@@ -137,6 +140,7 @@ public final class SmallTestSchedules implements Scheduler.Source {
                 latestRandomCost = work;
                 spentOnRandom += work;
             } else {
+                enumerates &= !hasBudget || spent > work || work * OBSERVED_MIN <= BUDGET;
                 latestCost = work;
             }
             spentOnSetups += cost.total() - cost.concurrent();

@@ -31,12 +31,13 @@ final class StallGate<T> {
         waiting.add(schedule);
     }
 
-    void probeAdded() {
-        openProbes++;
+    /** A probe with further switches may run much later, so no stall waits for it. */
+    void probeAdded(int switches) {
+        openProbes += switches == 1 ? 1 : 0;
     }
 
-    void probeEnded(boolean hasPassed) {
-        openProbes--;
+    void probeEnded(int switches, boolean hasPassed) {
+        openProbes -= switches == 1 ? 1 : 0;
         hasFailed |= !hasPassed;
     }
 
