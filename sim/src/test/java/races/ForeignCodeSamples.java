@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import searching.Launches;
 
@@ -229,6 +230,15 @@ class ForeignCodeSamples {
     }
 
     @Test
+    void listUsedByJdk() throws Exception {
+        List<Integer> numbers = new ArrayList<>(List.of(1, 2));
+        Concurrently.run(() -> numbers.add(3), () -> {
+            assertThat(numbers.get(0)).isOne();
+            assertThat(String.valueOf(numbers)).startsWith("[");
+        });
+    }
+
+    @Test
     void workloadOnMachine(Sim sim) {
         var next = new AtomicInteger();
         Set<Integer> ids = ConcurrentHashMap.newKeySet();
@@ -241,6 +251,12 @@ class ForeignCodeSamples {
     }
 
     // The remaining tests are correct.
+
+    @Test
+    @Timeout(value = 1, unit = MILLISECONDS)
+    void shortTimeout() throws Exception {
+        Concurrently.run(() -> {}, () -> {});
+    }
 
     @Test
     void timerThrowsOwnException() {

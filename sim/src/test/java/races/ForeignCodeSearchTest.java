@@ -65,6 +65,18 @@ class ForeignCodeSearchTest {
     }
 
     @Test
+    void short_timeout_does_not_limit_the_search() {
+        assertThat(SmallTestSearchTest.outputOfPassing(SAMPLES, "shortTimeout")).contains("all orders");
+    }
+
+    @Test
+    void step_is_not_attributed_to_a_call_that_has_returned() {
+        assertThat(SAMPLES.report("listUsedByJdk"))
+                .contains("inside a method of numbers")
+                .doesNotContain("inside numbers.get");
+    }
+
+    @Test
     void wait_whose_success_the_test_asserts_is_not_checked() {
         assertThat(SmallTestSearchTest.outputOfPassing(SAMPLES, "testWaitsInLibrary"))
                 .contains("the test asserts that its wait succeeds");

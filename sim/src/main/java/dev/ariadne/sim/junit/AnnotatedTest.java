@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import com.google.common.collect.Comparators;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.settings.BadSettingException;
 import dev.ariadne.sim.engine.settings.Options;
@@ -36,6 +37,10 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
  */
 record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
     private static final String ENGINE_SEGMENT = "[engine:junit-jupiter]";
+
+    /** The timeout of an ordinary test is meant for one execution, and not for the start of the simulator, a search and a report. */
+    private static final Duration LIMIT_ON_MACHINE_MIN = Duration.ofMinutes(1);
+
     private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)]");
     private static final Pattern TIMEOUT = Pattern.compile("([1-9]\\d*) ?([n\\u03bcm]?s|[mhd]|)");
     private static final Map<String, ChronoUnit> UNITS = Map.of(
@@ -108,7 +113,13 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return options().isOn(SimOption.STRICT, isDeclared);
     }
 
-    /** Returns the limit in real time that {@code @Timeout} or JUnit's most specific default gives the test. */
+    /** Returns the limit in real time for all runs of the test together. */
+    Optional<Duration> timeLimit() {
+        boolean isOnMachine = !AnnotationSupport.isAnnotated(method(), SimTest.class);
+        return timeout().map(limit -> isOnMachine ? Comparators.max(limit, LIMIT_ON_MACHINE_MIN) : limit);
+    }
+
+    /** Returns the value of {@code @Timeout}, or else JUnit's most specific default. */
     Optional<Duration> timeout() {
         String kind = AnnotationSupport.isAnnotated(method(), TestTemplate.class)
                 ? "testtemplate"

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code @Nested} classes, except for {@link SimTest}s.
  *
  * <p>Each run loads the test class anew and executes the whole lifecycle on the machine, from {@code @BeforeAll} to {@code @AfterAll}, including
- * extensions. {@code @Timeout} measures real time.
+ * extensions. {@code @Timeout} measures real time, and a value below one minute counts as one minute.
  *
  * <p>A test or lifecycle method can have a parameter of type {@code Sim}, to add servers and faults. Its clients are threads on the test's machine.
  */

@@ -108,7 +108,8 @@ final class OnMachineRunner {
         demand = List.of(test.method().getParameterTypes()).contains(Sim.class)
                 ? Demand.SIMULATION
                 : Demand.ORDINARY_TEST;
-        deadline = test.timeout().map(limit -> Deadline.after(limit).share(80)).orElseGet(Deadline::none);
+        deadline =
+                test.timeLimit().map(limit -> Deadline.after(limit).share(80)).orElseGet(Deadline::none);
     }
 
     /** Performs runs until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */

@@ -204,7 +204,7 @@ final class SimulatedNode extends ProxyNode {
     }
 
     private <T> T withinTimeout(Callable<T> runs) throws Exception {
-        Duration limit = test().timeout().orElse(null);
+        Duration limit = test().timeLimit().orElse(null);
         String mode = test().context()
                 .getConfigurationParameter(NestedJupiter.TIMEOUT_MODE)
                 .orElse("enabled");

@@ -8,6 +8,7 @@ import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.world.Activity.Kind;
+import dev.ariadne.sim.world.Frames;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -122,18 +123,38 @@ final class SwitchRecorder implements AccessListener {
      */
     private int add(Kind kind, SimThread thread, Site site, boolean isCurrent, long position) {
         hasRecentStep.set(thread.number());
-        return SimThread.simulate(() -> host.trace()
-                .add(
-                        host.worldNow(),
-                        host.id(),
-                        origin(thread, site.code(), isCurrent ? ownFrames(thread) : List.of()),
-                        kind,
-                        site.code().subject(),
-                        0,
-                        thread.number(),
-                        position,
-                        0,
-                        actionAt(site)));
+        return SimThread.simulate(() -> {
+            List<StackTraceElement> callers = isCurrent ? ownFrames(thread) : List.of();
+            boolean hasLeft = hasLeftCall(site, callers);
+            return host.trace()
+                    .add(
+                            host.worldNow(),
+                            host.id(),
+                            hasLeft ? new Origin(thread.name(), callers, false) : origin(thread, site.code(), callers),
+                            kind,
+                            site.code().subject(),
+                            0,
+                            thread.number(),
+                            position,
+                            0,
+                            hasLeft
+                                    ? "continues inside a method of "
+                                            + site.code().subject()
+                                    : actionAt(site));
+        });
+    }
+
+    /** A step inside the JDK has the site that has used its object last. A stream or an assertion can use that object after the call has returned. */
+    private static boolean hasLeftCall(Site site, List<StackTraceElement> callers) {
+        StackTraceElement call = site.code().frame();
+        return site.code().kind() == CodeSite.Kind.INSIDE_CALL
+                && site.isOwn()
+                && !callers.isEmpty()
+                && !isAccessor(call)
+                && !Frames.isOfMethodReference(call)
+                && callers.stream()
+                        .noneMatch(frame -> frame.getLineNumber() == call.getLineNumber()
+                                && frame.getClassName().equals(call.getClassName()));
     }
 
     /** The switch point of a file operation follows its effect. */

@@ -48,14 +48,15 @@ final class TestTiming {
 
     /** Returns null if the wait is irrelevant. */
     @Nullable
-    Begun waitBegins(SimThread thread, long nanos) {
+    Begun waitBegins(SimThread thread, long nanos, boolean isSleep) {
         if (!timers.hasCapacity() && !effects.hasStall()) {
             return null;
         }
         return SimThread.simulate(() -> {
             long now = threads.host.worldNow();
             Call call = currentCall();
-            TimerRaces.Wait wait = new TimerRaces.Wait(thread.number(), now, nanos, call.owner, call.userLine);
+            TimerRaces.Wait wait =
+                    new TimerRaces.Wait(thread.number(), now, nanos, call.owner, isSleep ? null : call.userLine);
             if (timers.hasCapacity()) {
                 timers.add(wait);
             }

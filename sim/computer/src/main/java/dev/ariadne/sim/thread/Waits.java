@@ -85,7 +85,7 @@ final class Waits {
         }
         Timeouts.Timeout timeout = thread.computation.isComputing() ? null : thread.steps.beforeWait(nanos);
         TestTiming timing = nanos == Long.MAX_VALUE || thread.computation.isComputing() ? null : threads.timing;
-        TestTiming.Begun timed = timing == null ? null : timing.waitBegins(thread, delay);
+        TestTiming.Begun timed = timing == null ? null : timing.waitBegins(thread, delay, isSleeping);
         Timer timer = nanos == Long.MAX_VALUE ? null : threads.host.after(Math.max(0, delay), this::timeOut);
         try {
             thread.pause();

@@ -264,7 +264,8 @@ final class ScheduleEnumeration {
         Set<String> lines =
                 Maps.filterValues(timeouts, hasExpired -> !hasExpired).keySet();
         if (!lines.isEmpty()) {
-            omissions.add("The timeouts at these lines never expired: " + String.join(", ", lines));
+            omissions.add("The timeouts at " + String.join(", ", lines)
+                    + " never expired. A stall lasts at most a second, and ends before the test's own waits do.");
         }
         return omissions;
     }
