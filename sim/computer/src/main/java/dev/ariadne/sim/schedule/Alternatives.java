@@ -232,7 +232,7 @@ public final class Alternatives {
         return event.site.code.kind() == CodeSite.Kind.START ? Kind.LATE_START : Kind.valueOf(event.promise.name());
     }
 
-    /** Returns the names of the sites that race before the last planned switch. That switch may be what has revealed their races. */
+    /** Returns the names of the sites that race before the last planned switch. That switch may have revealed their races. */
     public List<String> earlierRacingSites() {
         return earlierEvents.stream()
                 .filter(event -> event.promise == Promise.RACE)

@@ -43,13 +43,13 @@ final class GroupHolds {
                         races || threads.size() >= THREADS_PER_HOLD ? Kind.GROUP : Kind.CONTESTED,
                         0));
             }
-            // The other threads make their first racing step while the whole group is held.
+            // The other threads make their first shared step while the whole group is held.
             List<Switch> holds = new ArrayList<>();
             int size = threads.size();
             for (Event event : races && size > 1 ? events : List.<Event>of()) {
                 if (event.site.machine == first.site.machine
-                        && event.promise != Event.Promise.NONE
-                        && event.thread <= first.started
+                        && (event.promise != Event.Promise.NONE || (event.target != null && event.target.isShared()))
+                        && mayOverlap(first, event)
                         && threads.add(event.thread)) {
                     holds.add(event.hold(nanos));
                 }

@@ -51,7 +51,7 @@ final class States {
 
     private static boolean mayAffectOthers(Event event) {
         CodeSite code = event.site.code;
-        return event.target != null && event.variable != null
+        return (event.target != null && event.variable != null)
                 ? event.target.isContended(event.variable)
                 : code.kind() == CodeSite.Kind.WRITE || !(code.isAccess() || code.kind() == CodeSite.Kind.START);
     }

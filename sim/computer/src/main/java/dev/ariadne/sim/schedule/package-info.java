@@ -3,6 +3,9 @@
  *
  * <p>A run either takes these decisions from its seed and records them, or takes them from its plan. The recorded decisions reproduce the
  * run exactly, so a shrinker can remove them one by one.
+ *
+ * <p>Each {@link dev.ariadne.sim.schedule.Strategy} generates one kind of decision from the seed. A planned run can instead list its {@link
+ * dev.ariadne.sim.schedule.Alternatives}, from which the engine enumerates the schedules of a small test.
  */
 @Internal
 @NullMarked

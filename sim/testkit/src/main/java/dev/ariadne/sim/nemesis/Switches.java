@@ -1,6 +1,5 @@
 package dev.ariadne.sim.nemesis;
 
-import com.google.common.collect.Iterables;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.Switch;
@@ -40,7 +39,7 @@ public final class Switches {
         if (lines.size() < CROWD_MIN
                 || plan.listsOperations()
                 || !otherFaults(plan).isEmpty()
-                || !(Iterables.getLast(lines).fault() instanceof Fault.Hold last)) {
+                || !(lines.get(lines.size() - 1).fault() instanceof Fault.Hold last)) {
             return false;
         }
         int size = Math.max(CROWD_MIN, lines.size() * 3 / 4);

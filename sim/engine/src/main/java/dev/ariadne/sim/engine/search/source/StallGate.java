@@ -14,7 +14,7 @@ final class StallGate<T> {
     final Kind probe;
     final Kind withheld;
 
-    /** Tells the user what a failed probe has left unchecked. */
+    /** The entry under "Not checked" if a probe fails. */
     final String omission;
 
     private final List<T> waiting = new ArrayList<>();
