@@ -113,7 +113,7 @@ class CuratorTest {
     private void run(Sim sim, Participant participant) {
         int sessionMillis = (int) sim.pick("session-seconds", 2, 4) * 1_000;
         int retries = (int) sim.pick("retries", 1, 5);
-        sim.focusOn("org.apache.curator.framework.recipes");
+        sim.focusOn("org.apache"); // Curator and the client of ZooKeeper
         sim.timeout(Duration.ofMinutes(5));
         sim.invariant("at most one holder", () -> holders.size() <= 1);
         var server = sim.server("zookeeper", ZooKeeperServerMain.class, "2181", "/data", "500")
