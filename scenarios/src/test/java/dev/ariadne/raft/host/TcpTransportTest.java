@@ -135,6 +135,7 @@ class TcpTransportTest extends TransportFixture {
     private void hangs_up_on(Handshake welcome) throws IOException {
         assertThat(accept(two, transport.port(), welcome).getInputStream().read())
                 .isEqualTo(-1);
+        eventually("the rejection is reported", () -> !refusals.isEmpty()); // a timer may have closed the socket first
     }
 
     @Test
