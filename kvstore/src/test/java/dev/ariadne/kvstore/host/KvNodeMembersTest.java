@@ -152,6 +152,11 @@ class KvNodeMembersTest extends KvNodeFixture {
         nodes.remove(3).close();
         assertThat(ask(1, "POST", "/3", four.get(3).toString())).isEqualTo("204 ");
         start(new KvNodeConfig(3, four.get(3), cluster, false, ANY_PORT, data(3), RAFT, KvNodeConfig.SERVER));
+        // A follower uses the new address only when it knows that the move is committed; see the limit in the manual.
+        String moved = four.get(3).toString();
+        eventually(
+                "node 1 knows the address",
+                () -> ask(1, "GET", "/v1/members", "").contains(moved));
         nodes.remove(2).close();
         assertThat(ask(3, "PUT", "/key", "v")).isEqualTo("204 ");
     }
