@@ -4,11 +4,9 @@ import com.google.common.collect.Iterables;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.schedule.StallEffects;
 import dev.ariadne.sim.thread.Stacks;
-import java.io.IOException;
+import dev.ariadne.sim.world.Frames;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -17,8 +15,11 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 @Internal
 public final class Stalls {
     /** A timer can also interrupt a thread, cancel a task or close a connection. */
-    private static final List<Class<?>> TYPES =
-            List.of(TimeoutException.class, InterruptedException.class, CancellationException.class, IOException.class);
+    private static final List<String> TYPES = List.of(
+            "java.util.concurrent.TimeoutException",
+            "java.lang.InterruptedException",
+            "java.util.concurrent.CancellationException",
+            "java.io.IOException");
 
     private static final Pattern WORDS = Pattern.compile("(?i)timed?[ _-]?out|deadline");
 
@@ -51,7 +52,7 @@ public final class Stalls {
     private static boolean mayBeTimeout(Throwable thrown, StallEffects stalls) {
         StackTraceElement[] stack = Stacks.of(thrown);
         return stack.length == 0
-                || TYPES.stream().anyMatch(type -> type.isInstance(thrown))
+                || TYPES.stream().anyMatch(type -> Frames.isA(thrown, type))
                 || WORDS.matcher(thrown.getClass().getSimpleName() + " "
                                 + Objects.requireNonNullElse(TraceHooks.messageOf(thrown), ""))
                         .find()
