@@ -53,7 +53,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
         String ofAll = ask(1, "GET", "/metrics", "");
         assertThat(value(ofAll, "ariadne_http_request_seconds_count{kind=\"put\",status=\"204\"}"))
                 .isEqualTo(25);
-        assertThat(value(ofAll, "ariadne_keys")).isEqualTo(25);
+        eventually("node 1 has applied all writes", () -> value(ask(1, "GET", "/metrics", ""), "ariadne_keys") == 25);
     }
 
     @Test
