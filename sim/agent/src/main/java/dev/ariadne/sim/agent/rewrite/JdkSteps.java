@@ -200,7 +200,7 @@ public final class JdkSteps implements ClassFileTransformer {
         }
         ClassReader reader = new ClassReader(file);
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(ofClass.applyTo(StackSizes.of(writer, true)), 0);
+        ofClass.apply(reader, StackSizes.of(writer, true));
         byte[] result = writer.toByteArray();
         rewritten.add(redefined);
         return result;

@@ -1,17 +1,22 @@
 package dev.ariadne.sim.agent.rewrite;
 
+import dev.ariadne.sim.agent.HookClasses;
 import dev.ariadne.sim.agent.rules.Rules;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -94,7 +99,17 @@ final class StepRules {
         return kind == Kind.COLLECTION && variables.isEmpty();
     }
 
-    ClassVisitor applyTo(ClassVisitor next) {
+    /**
+     * Adds the steps to a class whose synchronization already has its reports. A step precedes the report of its instruction, because no other thread
+     * may run between those two. The first pass finds such reports.
+     */
+    void apply(ClassReader reader, ClassVisitor next) {
+        Map<String, Boolean> stepsOfReports = new HashMap<>();
+        reader.accept(visitor(null, stepsOfReports), 0);
+        reader.accept(visitor(next, stepsOfReports), 0);
+    }
+
+    private ClassVisitor visitor(@Nullable ClassVisitor next, Map<String, Boolean> stepsOfReports) {
         return new ClassVisitor(Opcodes.ASM9, next) {
             @Override
             public MethodVisitor visitMethod(
@@ -104,14 +119,40 @@ final class StepRules {
                     @Nullable String signature,
                     String @Nullable [] thrown) {
                 MethodVisitor method = super.visitMethod(access, name, descriptor, signature, thrown);
-                return (access & Opcodes.ACC_STATIC) != 0 || name.equals("<init>") ? method : new Steps(method);
+                return (access & Opcodes.ACC_STATIC) != 0 || name.equals("<init>")
+                        ? method
+                        : new Steps(method, name + descriptor, stepsOfReports);
             }
         };
     }
 
     private final class Steps extends MethodVisitor {
-        Steps(MethodVisitor next) {
+        private final String method;
+
+        /** Whether each step that precedes a report writes, by the method and the number of that report. */
+        private final Map<String, Boolean> stepsOfReports;
+
+        private int reports;
+
+        /** Whether the code since the latest report has only restored operands. */
+        private boolean followsReport;
+
+        Steps(@Nullable MethodVisitor next, String method, Map<String, Boolean> stepsOfReports) {
             super(Opcodes.ASM9, next);
+            this.method = method;
+            this.stepsOfReports = stepsOfReports;
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            followsReport = false;
+            super.visitLabel(label);
+        }
+
+        @Override
+        public void visitJumpInsn(int opcode, Label label) {
+            followsReport = false;
+            super.visitJumpInsn(opcode, label);
         }
 
         @Override
@@ -125,6 +166,7 @@ final class StepRules {
             if (isStep && (opcode == Opcodes.GETFIELD || opcode == Opcodes.PUTFIELD)) {
                 step(opcode == Opcodes.PUTFIELD || kind == Kind.PROCESSOR);
             }
+            followsReport = false;
             super.visitFieldInsn(opcode, type, name, descriptor);
         }
 
@@ -136,14 +178,22 @@ final class StepRules {
             if (isOfElements) {
                 step(/* writes= */ true);
             }
+            followsReport &= opcode == Opcodes.ACONST_NULL;
             super.visitInsn(opcode);
         }
 
         @Override
         public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
-            if (isStep(opcode, type, name)) {
+            if (type.equals(SynchronizationReports.HOOKS)) {
+                Boolean writes = stepsOfReports.get(method + ++reports);
+                if (writes != null) {
+                    emitStep(writes);
+                }
+            } else if (isStep(opcode, type, name)) {
                 step(!QUERY.matcher(name).matches());
             }
+            followsReport = type.equals(SynchronizationReports.HOOKS)
+                    || (followsReport && type.equals(HookClasses.internalName("MemoryHooks")));
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         }
 
@@ -168,6 +218,14 @@ final class StepRules {
         }
 
         private void step(boolean writes) {
+            if (followsReport) {
+                stepsOfReports.put(method + reports, writes);
+            } else if (mv != null) {
+                emitStep(writes);
+            }
+        }
+
+        private void emitStep(boolean writes) {
             super.visitVarInsn(Opcodes.ALOAD, 0);
             String hook = !writes ? "reads" : kind == Kind.COLLECTION ? "writesCollection" : "writes";
             Rules.hook("JdkStepHooks." + hook).emitCall(mv, "(Ljava/lang/Object;)V");
