@@ -79,7 +79,8 @@ class ForeignCodeSearchTest {
     @Test
     void wait_whose_success_the_test_asserts_is_not_checked() {
         assertThat(SmallTestSearchTest.outputOfPassing(SAMPLES, "testWaitsInLibrary"))
-                .contains("the test asserts that its wait succeeds");
+                .contains(
+                        "The test fails if a timeout that it has chosen expires (AssertionFailedError expected: 1 but was: 0)");
     }
 
     @Test

@@ -14,6 +14,9 @@ public final class StallEffects {
     private boolean hasTimedOut;
     private boolean failsAtOnce;
 
+    /** The beginning of the failure that the stalls have excused, or an empty string. */
+    public String excusedFailure = "";
+
     /** The qualified names of the methods in which a wait has expired since the start of a stall. */
     private final Set<String> timedOutMethods = new TreeSet<>();
 

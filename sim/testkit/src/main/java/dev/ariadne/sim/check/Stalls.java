@@ -1,5 +1,6 @@
 package dev.ariadne.sim.check;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.schedule.StallEffects;
@@ -33,7 +34,7 @@ public final class Stalls {
      * A stall is a fault, so a call may fail with a timeout exception.
      *
      * @param end the observation that has ended the run
-     * @param isProbe whether the run is meant to show if the test asserts that a wait of its thread succeeds
+     * @param isProbe whether the run is meant to show if the test tolerates that a wait of its thread expires
      */
     public static boolean excuse(StallEffects stalls, Observation end, boolean isProbe) {
         // An assertion such as assertDoesNotThrow may have wrapped the exception.
@@ -46,6 +47,13 @@ public final class Stalls {
             stalls.testFails(); // the test may throw an exception instead of an assertion
         }
         return stalls.breakTest() || (isProbe && stalls.failsAtOnce());
+    }
+
+    /** Describes a failure in a few words, without the machine and the thread. */
+    public static String describe(Observation end) {
+        String message = Objects.requireNonNullElse(TraceHooks.messageOf(end.where()), "");
+        return Ascii.truncate(
+                (end.where().getClass().getSimpleName() + " " + message).strip().replaceAll("\\s+", " "), 120, "...");
     }
 
     /** Libraries have no common type for their timeouts, so every exception counts that comes from a timer or from a method whose wait has expired. */

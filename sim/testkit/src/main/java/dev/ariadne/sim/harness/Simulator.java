@@ -293,6 +293,7 @@ public final class Simulator {
         if (end != null
                 && schedule.stallEffects.hasStall()
                 && Stalls.excuse(schedule.stallEffects, end, spec.isOn(Knob.TOLERATED_FAILURES))) {
+            schedule.stallEffects.excusedFailure = Stalls.describe(end);
             alarms.discardAll();
             hasReturned = false;
         }

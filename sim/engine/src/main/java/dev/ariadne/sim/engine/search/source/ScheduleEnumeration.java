@@ -80,11 +80,12 @@ final class ScheduleEnumeration {
             new StallGate<>(
                     Kind.STALL_BETWEEN_STEPS,
                     Kind.STALL_INSIDE_STEP,
-                    "No periodic task ran during a call of the test's thread, because the test fails if that thread is slow."),
+                    "No periodic task ran during a call of the test's thread, because the test fails if that thread is slow{}."),
             new StallGate<>(
                     Kind.STALL_BEFORE_AWAITED_WORK,
                     Kind.STALL_INSIDE_AWAITED_WORK,
-                    "No wait of the test's thread expired in the middle of the awaited work, because the test asserts that its wait succeeds."));
+                    "The test fails if a timeout that it has chosen expires{}, so the search kept such timeouts from expiring."
+                            + " If the test must tolerate that timeout, this failure is a bug."));
 
     /** Whether a timed wait has expired in any run, by its line in the code under test. */
     private final Map<String, Boolean> timeouts = new TreeMap<>();
@@ -121,7 +122,7 @@ final class ScheduleEnumeration {
     Optional<RunSpec> next() {
         Candidate candidate = candidates.poll();
         for (; candidate != null && isPointless(candidate); candidate = candidates.poll()) {
-            finish(candidate, /* hasPassed= */ true);
+            finish(candidate, /* failure= */ null);
         }
         if (candidate == null) {
             return Optional.empty();
@@ -137,7 +138,7 @@ final class ScheduleEnumeration {
                 .listingAlternatives();
         run = candidate.is(Kind.STALL_BEFORE_AWAITED_WORK) ? run.toleratingFailures() : run;
         if (running.putIfAbsent(run, candidate) != null) {
-            finish(candidate, /* hasPassed= */ true); // two groups can have the same holds
+            finish(candidate, /* failure= */ null); // two groups can have the same holds
             return next();
         }
         return Optional.of(run);
@@ -185,9 +186,9 @@ final class ScheduleEnumeration {
             open.add(parent.switches + 1); // an assumption or an accepted finding has ended the run
         }
         // A timeout exception leaves the other stalls meaningful, because it is not a finding in any of them.
-        finish(
-                parent,
-                hasReturned || (parent.is(Kind.STALL_BEFORE_AWAITED_WORK) && !schedule.stallEffects.failsAtOnce()));
+        boolean hasPassed =
+                hasReturned || (parent.is(Kind.STALL_BEFORE_AWAITED_WORK) && !schedule.stallEffects.failsAtOnce());
+        finish(parent, hasPassed ? null : schedule.stallEffects.excusedFailure);
     }
 
     private void offer(Candidate candidate, Alternative last) {
@@ -212,11 +213,11 @@ final class ScheduleEnumeration {
         return stallPlaces.add(new Switch(hold.machine(), hold.site(), hold.nth(), hold.nanos() / 1_000_000));
     }
 
-    private void finish(Candidate candidate, boolean hasPassed) {
+    private void finish(Candidate candidate, @Nullable String failure) {
         open.remove(candidate.switches);
         for (StallGate<Candidate> gate : gates) {
             if (candidate.is(gate.probe)) {
-                gate.probeEnded(candidate.switches, hasPassed);
+                gate.probeEnded(candidate.switches, failure);
             }
             candidates.addAll(gate.release());
         }
@@ -260,7 +261,7 @@ final class ScheduleEnumeration {
     /** Returns a sentence about each kind of race with a timer that the search has omitted. */
     List<String> omittedTimers() {
         List<String> omissions = new ArrayList<>();
-        gates.stream().filter(StallGate::hasFailed).forEach(gate -> omissions.add(gate.omission));
+        gates.stream().filter(StallGate::hasFailed).forEach(gate -> omissions.add(gate.omission()));
         Set<String> lines =
                 Maps.filterValues(timeouts, hasExpired -> !hasExpired).keySet();
         if (!lines.isEmpty()) {
