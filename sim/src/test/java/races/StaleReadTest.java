@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import planted.SourceLines;
 import searching.Launches;
@@ -18,6 +19,7 @@ import searching.Launches;
 @Tag("rotated")
 class StaleReadTest {
     private static final Launches SAMPLES = new Launches(Visibility.class);
+    private static final Launches WEAK = new Launches(WeakOrderings.class);
 
     private static String line(String mark) {
         return SourceLines.of(Visibility.class, mark);
@@ -94,20 +96,91 @@ class StaleReadTest {
         harmless_race_passes(test);
     }
 
-    /** Replays the plan that is its argument, without the search. */
+    private static String weakLine(String mark) {
+        return SourceLines.of(WeakOrderings.class, mark);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lazySet, lazySet, Use the volatile mode for the release write",
+        "lazySetBeforeLaterUpdate, lazySet, Use the volatile mode for the release write",
+        "lazySetThroughReflection, lazySet, Use the volatile mode for the release write",
+        "opaqueFlag, opaqueFlag, Use the release mode for the opaque write",
+        "lazyMap, lazyMap, Make rates volatile",
+        "setBehindFlag, setBehindFlag, Make data volatile",
+        "volatileOfUnsafeObject, volatileOfUnsafeObject, Make gate volatile"
+    })
+    void report_names_both_accesses_and_the_weakest_remedy(String test, String mark, String remedy) {
+        String report = WEAK.report(test);
+
+        assertThat(report.lines().findFirst().orElseThrow())
+                .startsWith("Stale read in localhost")
+                .containsSubsequence(weakLine(mark + " read"), "misses", weakLine(mark + " write"));
+        assertThat(report).contains(remedy).doesNotContain("acquire mode");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lazySetOfLibrary, AtomicDouble.java", "fieldOfLibrary, Multiset.java"})
+    void read_in_a_library_is_stale(String test, String file) {
+        assertThat(WEAK.report(test).lines().findFirst().orElseThrow())
+                .startsWith("Stale read in localhost")
+                .contains(file);
+    }
+
+    @Test
+    void spurious_failure_is_a_line_of_the_plan() throws IOException {
+        String report = WEAK.report("weakCompareAndSet");
+
+        assertThat(report.lines().findFirst().orElseThrow())
+                .startsWith("Spurious failure in localhost")
+                .contains(weakLine("weak"));
+        assertThat(Files.readString(planOf(report))).containsOnlyOnce("fault 0 failed-swap node=1 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "lazySetBeforeFence",
+                "lazySetBeforeFailedUpdate",
+                "fenceThroughMethodHandle",
+                "fenceBeforeWriteOfTheJdk",
+                "spinOnLazySet",
+                "weakCompareAndSetInLoop",
+                "lazySetAndFunctionOfAtomic",
+                "functionOfUpdater",
+                "taskForBusyCommonPool",
+                "resultOfFuture",
+                "subclassOfClassValue",
+                "referenceToUnknownMethod",
+                "ownWriteOfEqualValue",
+                "primitiveOfInitializedClass",
+                "viewsOfOneBuffer",
+                "finalFieldSetByReflection",
+                "finalFieldOfLibrary",
+                "mapBehindFinalField",
+                "lambdaInReplacedElement"
+            })
+    void ordered_accesses_pass(String test) {
+        assertThat(WEAK.results(test)).singleElement().asString().startsWith("SUCCESSFUL");
+    }
+
+    /** Replays a test with a plan, and without the search. */
     static final class Replay {
         private Replay() {}
 
         public static void main(String[] arguments) {
-            System.out.println(SAMPLES.report("unsafePublication", "plan=" + arguments[0], "dataRaces=false"));
+            System.out.println(WEAK.report(arguments[0], "plan=" + arguments[1], "dataRaces=false"));
         }
     }
 
-    @Test
-    void stale_read_replays_with_its_hash_in_another_jvm() {
-        String report = SAMPLES.report("unsafePublication");
+    /** The other JVM has yet to link the handles and to fill the caches of reflection. */
+    @ParameterizedTest
+    @ValueSource(strings = {"lazySetThroughReflection", "lazySetOfLibrary", "lazyMap"})
+    void stale_read_replays_with_its_hash_in_another_jvm(String test) {
+        String report = WEAK.report(test);
 
-        assertThat(String.join("\n", RealJvm.output(Replay.class, planOf(report).toString())))
+        assertThat(String.join(
+                        "\n", RealJvm.output(Replay.class, test, planOf(report).toString())))
                 .contains("Stale read in localhost", Launches.find("(hash \\w+)", report));
     }
 }

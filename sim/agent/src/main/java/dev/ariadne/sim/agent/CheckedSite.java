@@ -10,17 +10,8 @@ import java.util.Map;
  * @param field the class and the name of the field, such as {@code com.acme.Pool.size}. For an array or a receiver, this is the field that the line has
  *     read it from, or an empty string.
  * @param called the name and the descriptor of the called method, or an empty string
- * @param descriptor the type of the field, or an empty string
- * @param isObserved whether a call of {@code RaceHooks.accessed} follows the instruction, which a stale read needs
  */
-public record CheckedSite(
-        StackTraceElement frame,
-        Kind kind,
-        String field,
-        String called,
-        String descriptor,
-        boolean isStatic,
-        boolean isObserved) {
+public record CheckedSite(StackTraceElement frame, Kind kind, String field, String called) {
     /** The kinds of checked instructions. */
     public enum Kind {
         READ,
@@ -36,15 +27,7 @@ public record CheckedSite(
 
     /** Returns the number by which rewritten code refers to a site. It depends on the order in which the JVM has loaded classes. */
     public static synchronized int indexOf(CheckedSite site) {
-        String key = String.join(
-                " ",
-                CodeSite.nameOf(site.frame),
-                site.kind.name(),
-                site.field,
-                site.called,
-                site.descriptor,
-                site.isStatic ? "static" : "",
-                site.isObserved ? "observed" : "");
+        String key = String.join(" ", CodeSite.nameOf(site.frame), site.kind.name(), site.field, site.called);
         Integer index = INDEXES.get(key);
         if (index == null) {
             index = INDEXES.size();

@@ -40,6 +40,9 @@ public final class CodeSite {
     /** The end of the name of an access site that stands for the steps inside a call of the JDK. */
     public static final String INSIDE = "~inside" + ACCESS;
 
+    /** The end of the name of a constructor's write to its own object. Only reports use such a site. */
+    public static final String WRITE = "~write";
+
     private static final Pattern READING_METHODS = Pattern.compile(
             "(get(?!And)|is|has|contains|peek|await|to)([A-Z].*)?|.*(Value|[iI]terator|[sS]tream|[iI]ndexOf)"
                     + "|size|length|sum|values|keySet|entrySet|forEach|equals|hashCode|first|last|element|join|available.*");

@@ -4,7 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/** Reports synchronization and accesses to the detector of data races. While no run of the JVM has a detector, a hook only reads one field. */
+/** Reports synchronization to the vector clocks of a run, and accesses to its detector of data races. While no run of the JVM has such clocks, a hook only reads one field. */
 public final class RaceHooks {
     /** The key of an operation that may concern any field or element of its object. The keys of volatile fields are not negative. */
     public static final int ANY = -1;
@@ -19,12 +19,6 @@ public final class RaceHooks {
         ACQUIRE,
         RELEASE,
         ACCESS,
-        /** The next access concerns a static field of the class that is the target, or of a superclass. */
-        STATIC_HOLDER,
-        /** The instruction of an {@linkplain #accessed observed access} has been executed. */
-        ACCESSED,
-        /** The target is an array that the JDK is about to read or write without reports. */
-        ESCAPE,
         /** A call that was reported as an access has returned normally. */
         RETURN,
         /** The call that was just reported as an access concerns an entry of a map. The target is the entry's key. */
@@ -82,32 +76,19 @@ public final class RaceHooks {
         }
     }
 
-    /** Precedes a reflective read or write, which synchronizes if the field is volatile. */
+    /** Precedes a reflective read or write, which synchronizes if the field is volatile. The write of a final field freezes it (JLS 17.5.3). */
     public static void reflects(@Nullable Field field, @Nullable Object target, boolean writes) {
         if (detectors != 0 && field != null && Modifier.isVolatile(field.getModifiers())) {
             Object holder = Modifier.isStatic(field.getModifiers()) ? null : target;
             report(writes ? Event.RELEASE : Event.ACQUIRE, holder, ANY, 0);
+        } else if (detectors != 0 && field != null && writes && Modifier.isFinal(field.getModifiers())) {
+            report(Event.RELEASE, target, INITIALIZED, 0);
         }
     }
 
     public static void access(@Nullable Object target, int index, int site) {
         if (detectors != 0) {
             report(Event.ACCESS, target, index, site);
-        }
-    }
-
-    public static void staticHolder(Class<?> type) {
-        report(Event.STATIC_HOLDER, type);
-    }
-
-    /** Follows the access to a plain field or an array element in observed code. Until this call, the variable may hold a stale value. */
-    public static void accessed() {
-        report(Event.ACCESSED, null);
-    }
-
-    public static void escapes(@Nullable Object array) {
-        if (array != null) {
-            report(Event.ESCAPE, array);
         }
     }
 

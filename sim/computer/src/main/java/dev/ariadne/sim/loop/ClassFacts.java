@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ClassFacts {
     record Slot(String name, String descriptor, long offset) {
         MemoryCell in(Object base) {
-            return MemoryCell.ofField(base, offset, descriptor);
+            return MemoryCell.ofField(base, offset, descriptor.charAt(0));
         }
     }
 
@@ -142,7 +142,8 @@ final class ClassFacts {
     }
 
     private static MemoryCell cellOf(Class<?> type, String name, String descriptor) {
-        return MemoryCell.ofField(type, MemoryCell.offsetOf(type, name, descriptor, /* isStatic= */ true), descriptor);
+        return MemoryCell.ofField(
+                type, MemoryCell.offsetOf(type, name, descriptor, /* isStatic= */ true), descriptor.charAt(0));
     }
 
     /** Returns a class with all its superclasses and interfaces. */

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.race;
 
 import com.google.common.collect.Lists;
-import dev.ariadne.sim.agent.CheckedSite;
 import dev.ariadne.sim.agent.bytecode.Callees;
 import dev.ariadne.sim.agent.bytecode.Callees.Call;
 import dev.ariadne.sim.agent.bytecode.Loops;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a thread's current loop {@linkplain Loops#withCallbacks with callbacks} is a flag loop. It records the methods that some iterations
- * reach, and repeats the analysis with their code. A callback that has reached no checked site in those iterations stays unknown. The hooks must be
+ * reach, and repeats the analysis with their code. A callback that has reached no site in those iterations stays unknown. The hooks must be
  * disabled.
  */
 final class CallbackLoop {
@@ -42,7 +41,7 @@ final class CallbackLoop {
     private record Recording(Method loop, List<List<Call>> paths) {}
 
     private final Map<Recording, Boolean> verdicts = new HashMap<>();
-    private final Map<CheckedSite, List<Call>> paths = new LinkedHashMap<>();
+    private final Map<Integer, List<Call>> paths = new LinkedHashMap<>();
 
     /** The program's methods up to that of the loop, beginning with the outermost. The list is empty except during a recording. */
     private List<Method> callers = List.of();
@@ -84,7 +83,7 @@ final class CallbackLoop {
         return isFlagLoop;
     }
 
-    void reaches(CheckedSite site) {
+    void reaches(int site) {
         if (!callers.isEmpty()) {
             paths.computeIfAbsent(
                     site,

@@ -21,11 +21,11 @@ public record Race(String unsafeType, Side earlier, Side later, boolean hasExact
     /** One of the two accesses. */
     public record Side(
             CheckedSite site, boolean writes, String thread, boolean isInTestProcess, List<StackTraceElement> stack) {
-        static Side of(SiteState site, ThreadClock thread, Throwable stack) {
+        static Side of(SiteState site, ThreadAccesses thread, Throwable stack) {
             return new Side(
                     site.code,
                     site.writes,
-                    thread.name,
+                    thread.clock.name,
                     thread.runsTestCode,
                     Stream.of(stack.getStackTrace())
                             .takeWhile(frame -> !frame.getClassName().equals("java.lang.Thread"))

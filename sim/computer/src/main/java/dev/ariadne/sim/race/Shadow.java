@@ -16,7 +16,7 @@ final class Shadow extends WeakReference<Object> {
 
     /** The thread that has made the first checked access. */
     @Nullable
-    ThreadClock creator;
+    ThreadAccesses creator;
 
     /** Identifies the object within its table. */
     int number;
@@ -35,10 +35,6 @@ final class Shadow extends WeakReference<Object> {
         /** The reads since that write, without those that precede another one. A call that keeps the structure of a collection counts as a read. */
         final List<Access> reads = new ArrayList<>();
 
-        /** Only {@link WriteHistories} uses this list. */
-        @Nullable
-        List<WriteHistories.Write> history;
-
         Variable(int key) {
             this.key = key;
         }
@@ -50,8 +46,8 @@ final class Shadow extends WeakReference<Object> {
      * @param stack null for most accesses, because it is expensive
      */
     record Access(
-            ThreadClock thread,
-            int time,
+            ThreadAccesses thread,
+            ThreadClock.Stamp stamp,
             SiteState site,
             @Nullable Throwable stack) {}
 
@@ -77,15 +73,6 @@ final class Shadow extends WeakReference<Object> {
         Variable added = new Variable(key);
         table[slotIn(table, key)] = added;
         return added;
-    }
-
-    /** Returns the removed variables, with nulls between them. */
-    @Nullable
-    Variable[] removeAll() {
-        @Nullable Variable[] removed = table;
-        table = NONE;
-        size = 0;
-        return removed;
     }
 
     private static int slotIn(@Nullable Variable[] variables, int key) {

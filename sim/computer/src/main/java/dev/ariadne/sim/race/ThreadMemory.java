@@ -1,250 +1,297 @@
 package dev.ariadne.sim.race;
 
-import dev.ariadne.sim.agent.CheckedSite;
+import dev.ariadne.sim.agent.CodeSite;
+import dev.ariadne.sim.hook.RaceHooks;
+import dev.ariadne.sim.hook.classes.ClassShape;
+import dev.ariadne.sim.hook.classes.ProgramLoaders;
+import dev.ariadne.sim.hook.memory.Handles;
+import dev.ariadne.sim.hook.memory.MemoryAccess;
+import dev.ariadne.sim.hook.memory.MemoryAccess.Mode;
+import dev.ariadne.sim.hook.memory.MemoryAccess.Operation;
 import dev.ariadne.sim.hook.memory.MemoryCell;
-import dev.ariadne.sim.race.WriteHistories.Write;
-import java.util.List;
+import dev.ariadne.sim.hook.memory.MemoryHooks;
+import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Method;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which write each read of one thread sees. The note of this package has the rules. */
-public final class ThreadMemory {
-    /**
-     * A thread that synchronizes sees every write that is at least this much older. The time is shorter than any usual sleep, and longer than a few
-     * of the holds with which a small test is searched.
-     */
-    private static final long VISIBLE_AFTER_NANOS = 200_000;
-
-    /** A thread sees the latest value after this many stale reads in a row. The number is prime, so that a loop hardly ever ends there by itself. */
-    private static final int STREAK_MAX = 10_007;
-
-    /** Replaces that number in a loop with callbacks, because a task that has not run yet may end the loop. A higher value slows each such report. */
-    private static final int STREAK_WITH_CALLBACKS_MAX = 250_007;
-
-    /** A flag loop that waits for a variable reads it at most this often in each iteration. */
-    private static final int READS_PER_ITERATION = 4;
+/** Applies the instructions and the synchronization of one thread to its {@link View}. */
+public final class ThreadMemory implements MemoryHooks.Listener {
+    /** The result of a call's hook if the end of the call only ends its {@link Instruction}. */
+    private static final int SHORT_CALL = Integer.MAX_VALUE;
 
     /** The simulated thread. */
     public interface Owner {
         /** Returns the simulated time, in nanoseconds. */
         long now();
 
-        boolean isUserClass(String name);
+        /** Returns whether the thread's process has no other thread. */
+        boolean isAlone();
 
         /** Returns whether the read that the thread is about to make becomes stale. */
         boolean choosesToMiss(StaleRead read);
+
+        /** Returns whether the weak compare-and-set at a site fails, although its variable had the expected value. */
+        boolean choosesToFail(CodeSite site);
+
+        /** Returns the action that suggests a hold at the pass that the thread has made last, or null if the run lists no alternatives. */
+        @Nullable
+        Runnable holdAtLatestSite();
     }
 
-    /** A flag loop that has ended only because its thread was finally shown a write. */
-    public record EndlessLoop(String thread, StaleRead read) {}
+    public final FlagLoops loops;
 
-    private final ThreadClock clock;
-    private final Detector detector;
+    private final Memory memory;
     private final Owner owner;
-    private final CallbackLoop callbackLoop = new CallbackLoop();
-    private long synchronizedAt;
+    private final View view;
+    private final Instruction instruction;
+    private final UnknownCalls unknownCalls;
 
-    /** The stale reads and the iterations of flag loops since the thread last synchronized or was shown a write. */
-    private int streak;
+    /** Whether the JDK has made a volatile write since the thread's latest site. The flush can wait, because the program has not seen the result. */
+    private boolean owesFlush;
 
-    private int flagIterations;
+    /** Whether the JDK is preparing a reflective call. Only some runs of a JVM fill the caches for it, so that work must not show any write. */
+    private boolean isReflecting;
 
-    /** Is withdrawn if the loop reads its variable again. */
-    private @Nullable EndlessLoop suspect;
-
-    private @Nullable Class<?> staticHolder;
-
-    /** The cell of the instruction in progress, if that instruction is a stale read or a recorded write. */
-    private @Nullable MemoryCell pending;
-
-    private @Nullable Object valueBefore;
-    private @Nullable SiteState pendingWrite;
-    private int pendingKey;
-
-    ThreadMemory(ThreadClock clock, Detector detector, Owner owner) {
-        this.clock = clock;
-        this.detector = detector;
-        this.owner = owner;
-        synchronizedAt = owner.now();
+    ThreadMemory(Memory memory, ThreadEvents.Identity thread) {
+        this.memory = memory;
+        owner = thread.owner();
+        view = new View(memory, thread);
+        loops = new FlagLoops(memory.endlessLoops, thread.name());
+        instruction = new Instruction(memory, view, loops, owner);
+        unknownCalls = new UnknownCalls(view);
     }
 
-    /** Must be called whenever the thread does something across which HotSpot keeps no value in a register. */
-    public void synchronize() {
-        synchronizedAt = owner.now();
-        streak = 0;
-        callbackLoop.reset();
+    // The events of the scheduler.
+
+    /** See {@link View#poll}. */
+    public void poll() {
+        view.poll();
+        loops.reset();
     }
 
-    public void iteratedOnFlag(int count) {
-        flagIterations += count;
+    /** Orders this thread after the past of another thread, or of all threads if the other one is unknown. */
+    public void follow(@Nullable ThreadMemory other) {
+        view.follow(other == null ? null : other.view);
     }
 
-    /** See {@link CallbackLoop#iterated}. */
-    public boolean iteratedWithCallbacks(long total) {
-        return callbackLoop.iterated(total);
+    public boolean hasWorkAtPass() {
+        return isReflecting || owesFlush;
     }
 
-    /** Returns whether the recent iterations of a flag loop have missed a write. */
-    public boolean keepsMissingWrite() {
-        return streak > 0 && streak * 2 >= flagIterations;
-    }
-
-    /** Must be called at each checked site, including the calls of collections. */
-    void reaches(SiteState site) {
-        callbackLoop.reaches(site.code);
-    }
-
-    void nextStaticIsIn(@Nullable Class<?> type) {
-        staticHolder = type;
-    }
-
-    /**
-     * Must be called before the instruction of an access.
-     *
-     * @param isRecorded whether the detector has checked the access
-     * @param mayBeStale false if the thread must see the latest write
-     */
-    void before(@Nullable Object target, int key, SiteState site, boolean isRecorded, boolean mayBeStale) {
-        pending = null;
-        if (suspect != null && suspect.read.read().equals(site.code)) {
-            detector.endlessLoops.remove(suspect);
-            suspect = null;
-        }
-        boolean isElement = site.code.descriptor().isEmpty();
-        boolean records = site.writes && isRecorded && site.code.isObserved();
-        boolean isReference =
-                isElement ? target instanceof Object[] : site.code.descriptor().length() > 1;
-        if (site.writes && !records && mayBeStale && isReference) {
-            detector.histories.showToAll(clock.publish()); // the unrecorded value may have final fields
-        }
-        if (!records && !isElement && !detector.histories.mayHaveField(key)) {
-            return;
-        }
-        MemoryCell cell = site.cellOf(site.code.isStatic() ? staticHolder : target, key);
-        if (cell == null) {
-            return;
-        }
-        List<Write> writes = detector.histories.find(cell.base, key);
-        // Reflection, a library or System.arraycopy may have changed the variable.
-        if (writes != null && ((site.writes && !records) || !cell.holds(writes.get(writes.size() - 1).stored))) {
-            detector.histories.forget(writes);
-        } else if (writes != null && !site.writes) {
-            read(cell, writes, site, mayBeStale && site.code.isObserved());
-        }
-        if (records) {
-            begin(cell);
-            pendingWrite = site;
-            pendingKey = key;
+    /** Must be called when the thread reaches a site, if {@link #hasWorkAtPass} returns true. */
+    public void beforePass() {
+        isReflecting = false;
+        if (owesFlush) {
+            owesFlush = false;
+            view.flush();
         }
     }
 
-    private void begin(MemoryCell cell) {
-        pending = cell;
-        valueBefore = cell.get();
-        pendingWrite = null;
+    /** Must be called before and after each pause of the thread, and when it ends. */
+    public void atSwitch() {
+        instruction.abandon();
+        unknownCalls.atSwitch();
+        if (isReflecting) { // the call has thrown an exception
+            isReflecting = false;
+            view.synchronizeWithAll();
+        }
     }
 
-    /** Must be called after the instruction of an observed access. */
-    void after() {
-        MemoryCell cell = pending;
-        if (cell != null && pendingWrite == null) {
-            cell.set(valueBefore);
-        } else if (cell != null && pendingWrite != null) {
-            Object stored = cell.get();
-            Shadow.Access access = clock.stamp(pendingWrite);
-            VectorClock past = cell.isReference() && mayHaveUnseenFinalFields(stored) ? clock.publish() : null;
-            detector.histories.add(cell.base, pendingKey, new Write(access, owner.now(), valueBefore, stored, past));
-        }
-        release();
+    /** Must be called when a future has caught an exception. */
+    public void caught() {
+        instruction.abandon();
+        unknownCalls.recount();
     }
 
     /** Forgets all old values of the run, so that they keep no object of the program alive. */
     public void releaseAll() {
-        release();
-        detector.histories.clear();
+        instruction.abandon();
+        memory.barrier();
     }
 
-    private void release() {
-        pending = null;
-        valueBefore = null;
+    // The synchronization that the detector of data races receives too.
+
+    void synchronizes(RaceHooks.Event event, @Nullable Object target, int key) {
+        switch (event) {
+            case ACQUIRE, RELEASE -> {
+                // The accesses of the program have their own reports, which know the modes.
+                if (!instruction.isOpen()
+                        && !isReflecting
+                        && key != RaceHooks.INITIALIZED
+                        && target != RaceHooks.FENCES) {
+                    synchronize(event, target, key);
+                }
+            }
+            case SEND, RECEIVE, BARRIER -> synchronize(event, target, key);
+            case BEGIN_INITIALIZER -> instruction.initializers++;
+            case END_INITIALIZER -> endInitializer((Class<?>) Objects.requireNonNull(target));
+            default -> {}
+        }
     }
 
-    private boolean mayHaveUnseenFinalFields(@Nullable Object value) {
-        Class<?> type = value == null || value.getClass().isArray() ? Object.class : value.getClass();
-        for (; type != Object.class && type != Record.class; type = type.getSuperclass()) {
-            if (type.isHidden() || !owner.isUserClass(type.getName())) {
-                return true;
+    private void synchronize(RaceHooks.Event event, @Nullable Object target, int key) {
+        if (!memory.admitsEvent()) {
+            return;
+        }
+        if (target != null && key >= RaceHooks.ANY && Handles.isAtomic(target)) {
+            view.clock.acquire(target, Instruction.OF_PROGRAM);
+        }
+        view.clock.on(event, target, key);
+        view.synchronize();
+        loops.reset();
+        owesFlush |= event == RaceHooks.Event.RELEASE && key != RaceHooks.MONITOR;
+    }
+
+    private void endInitializer(Class<?> type) {
+        instruction.initializers--;
+        unknownCalls.recount();
+        ClassShape shape = ProgramLoaders.shape(type);
+        freeze(shape != null && shape.hasCheck ? type : null);
+    }
+
+    // The instructions of observed code.
+
+    @Override
+    public int on(
+            MemoryHooks.Event event,
+            @Nullable Object target,
+            @Nullable Object detail,
+            long position,
+            int access,
+            int site) {
+        // These events can belong to an instruction in progress.
+        switch (event) {
+            case ACCESSED -> instruction.end(/* succeeded= */ true);
+            case SWAPPED -> {
+                return instruction.end(position != 0) ? 1 : 0;
+            }
+            case USES_FROZEN -> useFrozen(target);
+            case SYNCHRONIZES -> {
+                if (!instruction.isOpen() && !isReflecting) {
+                    view.synchronizeWithAll();
+                }
+            }
+            default -> {
+                instruction.abandon();
+                isReflecting = false;
+                loops.reaches(site);
+                return begin(event, target, detail, position, MemoryAccess.of(access), site);
             }
         }
-        return false;
+        return MemoryHooks.KNOWN_CALL;
     }
 
-    /** The program makes the read itself, so that its exceptions stay the same. For that one instruction, the cell holds the old value. */
-    private void read(MemoryCell cell, List<Write> writes, SiteState site, boolean mayBeStale) {
-        int seen = writes.size();
-        while (mayBeStale && seen > 0 && mayMiss(writes.get(seen - 1))) {
-            seen--;
+    private int begin(
+            MemoryHooks.Event event,
+            @Nullable Object target,
+            @Nullable Object detail,
+            long position,
+            MemoryAccess access,
+            int site) {
+        switch (event) {
+            case FIELD, ELEMENT ->
+                accessDirectly(event, target, (String) Objects.requireNonNull(detail), position, access, site);
+            case HANDLE ->
+                accessCell(detail == null ? null : Handles.cellOf(detail, target, position), access, "", site);
+            case UNSAFE -> {
+                char type = ((String) Objects.requireNonNull(detail)).charAt(0);
+                accessCell(target == null ? null : Handles.cellAt(target, position, type), access, "", site);
+                // A deserializer can set a final field in this way, which freezes it.
+                instruction.freezes = access.operation == Operation.WRITE
+                        && access.mode == Mode.PLAIN
+                        && type == 'L'
+                        && !(target instanceof Object[]);
+            }
+            case FENCE -> {
+                view.fence(access.mode);
+                loops.reset();
+            }
+            case FREEZES -> freeze(target);
+            case CREATED -> instruction.created(Objects.requireNonNull(target), site);
+            case CALLS -> {
+                return target == null ? MemoryHooks.KNOWN_CALL : call(target, detail, access, site);
+            }
+            case CALLS_UNKNOWN -> {
+                return unknownCalls.begin();
+            }
+            case RETURNED -> {
+                if (position != SHORT_CALL) {
+                    unknownCalls.end((int) position);
+                }
+            }
+            case STAYS_UNKNOWN -> unknownCalls.beginPermanent();
+            case PASSES_ARRAY -> view.passesArray();
+            case CAUGHT -> unknownCalls.recount();
+            default -> throw new AssertionError(event);
         }
-        if (seen < writes.size() && misses(cell, writes.get(seen), site)) {
-            begin(cell);
-            cell.set(writes.get(seen).overwritten);
+        return MemoryHooks.KNOWN_CALL;
+    }
+
+    private void accessDirectly(
+            MemoryHooks.Event event, @Nullable Object target, String name, long index, MemoryAccess access, int site) {
+        // A thread that is alone needs no history for its writes, because each later thread of its process follows it.
+        if (target == null
+                || (access.mode == Mode.PLAIN
+                        && !view.mustExamine(memory.histories.latest)
+                        && (access.operation == Operation.READ || owner.isAlone()))) {
+            return;
+        } else if (event == MemoryHooks.Event.FIELD) {
+            accessCell(memory.histories.cellOf(target, name), access, "", site);
         } else {
-            seen = writes.size();
-        }
-        if (seen > 0) {
-            see(writes.get(seen - 1), site);
+            accessCell(MemoryCell.ofElement(target, index), access, name, site);
         }
     }
 
-    private boolean mayMiss(Write write) {
-        return write.nanos > synchronizedAt - VISIBLE_AFTER_NANOS
-                && !isVisible(write)
-                && !detector.histories.isShownToAll(write)
-                && write.access.thread().process == clock.process
-                // A library may have handed the object over behind a final field.
-                && (!write.access.site().isInConstructor || clock.hasReadLaterReference(write.access));
+    private void accessCell(@Nullable MemoryCell cell, MemoryAccess access, String array, int site) {
+        if (cell == null) {
+            view.synchronizeWithAll();
+        } else if (memory.admitsEvent()) {
+            instruction.begin(cell, access, array, site);
+        }
     }
 
-    private boolean isVisible(Write write) {
-        if (clock.isAfter(write.access)) {
-            return true;
-        }
-        for (Shadow.Access read : write.seenBy) {
-            if (clock.isAfter(read)) {
-                return true;
+    private int call(Object receiver, @Nullable Object function, MemoryAccess access, int site) {
+        ObjectKind kind = ObjectKind.of(receiver);
+        if (kind == ObjectKind.UNKNOWN && UnknownCalls.isCodeOfProgram(receiver)) {
+            isReflecting = true;
+            return SHORT_CALL;
+        } else if (kind == ObjectKind.UNKNOWN || (function != null && ObjectKind.of(function) == ObjectKind.UNKNOWN)) {
+            int call = unknownCalls.begin();
+            // Scala's collections reach the release fence through a method handle.
+            if (receiver instanceof MethodHandle
+                    || receiver instanceof Method
+                    || receiver.getClass().isHidden()) {
+                view.fence(Mode.RELEASE);
             }
+            return call;
+        } else if (kind == ObjectKind.LAMBDA) {
+            useFrozen(receiver);
+        } else if (kind == ObjectKind.COLLECTION && memory.admitsEvent()) {
+            return instruction.callsCollection(receiver, access.operation, site) ? SHORT_CALL : MemoryHooks.KNOWN_CALL;
         }
-        return false;
+        return MemoryHooks.KNOWN_CALL;
     }
 
-    private boolean misses(MemoryCell cell, Write write, SiteState site) {
-        if (!write.missedBy.contains(clock)) {
-            if (cell.holds(write.overwritten) || !owner.choosesToMiss(describe(write, site))) {
-                return false;
+    /** @param target null if no read of a final field can find the object */
+    private void freeze(@Nullable Object target) {
+        if (target == null) {
+            view.showToAll();
+        } else if (!owner.isAlone() && memory.admitsEvent()) {
+            view.freeze(target);
+        }
+    }
+
+    private void useFrozen(@Nullable Object target) {
+        if (!(target instanceof Class)) {
+            view.readsFinalField();
+        }
+        if (target != null && view.mustExamine(memory.histories.latest)) {
+            MemoryCell whole = MemoryCell.ofWhole(target);
+            WriteHistory history = memory.histories.of(whole);
+            if (view.mustExamine(history.latest)) {
+                view.acquire(history, history.find(whole), /* atOnce= */ true);
             }
-            write.missedBy.add(clock);
-        }
-        flagIterations = streak == 0 ? 0 : flagIterations;
-        if (++streak < (callbackLoop.isFlagLoop() ? STREAK_WITH_CALLBACKS_MAX : STREAK_MAX)) {
-            return true;
-        } else if (flagIterations * READS_PER_ITERATION >= streak) {
-            suspect = new EndlessLoop(clock.name, describe(write, site));
-            detector.endlessLoops.add(suspect);
-        }
-        streak = 0;
-        return false;
-    }
-
-    private static StaleRead describe(Write write, SiteState read) {
-        CheckedSite written = write.access.site().code;
-        return new StaleRead(read.code, write.access.thread().name, written);
-    }
-
-    private void see(Write write, SiteState site) {
-        if (write.behindFinalFields != null) {
-            clock.follow(write.behindFinalFields);
-        }
-        if (!isVisible(write)) {
-            write.seenBy.add(clock.stamp(site));
         }
     }
 }

@@ -1,115 +1,107 @@
 package dev.ariadne.sim.race;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.List;
+import dev.ariadne.sim.hook.memory.MemoryCell;
+import java.lang.reflect.Array;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The latest writes of the variables of one run. Every thread sees a forgotten write, and the writes behind the final fields of its value. */
+/** Finds the history of each variable of one run. It hashes no object, because assigning an identity hash would change the run. */
 final class WriteHistories {
-    /** Higher values let a read miss more writes, and need more memory. */
-    private static final int WRITES_MAX = 8;
+    private static final int ARRAY_GROUPS = 256;
 
-    private static final int VARIABLES_MAX = 100_000;
+    final WriteHistory.LatestWrites latest = new WriteHistory.LatestWrites();
+    final WriteHistory.LatestWrites latestOfArrays = new WriteHistory.LatestWrites();
 
-    static final class Write {
-        final Shadow.Access access;
-        final long nanos;
-        final @Nullable Object overwritten;
-        final @Nullable Object stored;
+    /** The number of remembered writes. */
+    int size;
 
-        /** The past of the writer, if the stored object may have final fields that the detector cannot see. */
-        final @Nullable VectorClock behindFinalFields;
+    private final Map<Key, WriteHistory> ofFields = new HashMap<>();
+    private final @Nullable WriteHistory[] ofElements = new WriteHistory[ARRAY_GROUPS];
+    private final Map<String, Field> fields = new HashMap<>();
 
-        /** The first read of each thread that has seen this write. */
-        final List<Shadow.Access> seenBy = new ArrayList<>(0);
+    private record Key(Class<?> type, boolean isStatic, long position) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key key && key.type == type && key.isStatic == isStatic && key.position == position;
+        }
 
-        /** The threads that keep reading the overwritten value. */
-        final List<ThreadClock> missedBy = new ArrayList<>(0);
-
-        Write(
-                Shadow.Access access,
-                long nanos,
-                @Nullable Object overwritten,
-                @Nullable Object stored,
-                @Nullable VectorClock behindFinalFields) {
-            this.access = access;
-            this.nanos = nanos;
-            this.overwritten = overwritten;
-            this.stored = stored;
-            this.behindFinalFields = behindFinalFields;
+        @Override
+        public int hashCode() {
+            return 31 * type.getName().hashCode() + (int) position;
         }
     }
 
-    private ShadowTable objects = new ShadowTable();
+    /** A field as instructions name it. The declaring class is null if the latest class does not inherit it. */
+    private static final class Field {
+        @Nullable
+        Class<?> latestType;
 
-    /** The numbers of the fields that have a history in any object, so that a read of another field needs no lookup. */
-    private final BitSet writtenFields = new BitSet();
+        @Nullable
+        Class<?> declaring;
 
-    /** The writes that no read may miss, even in a race. */
-    private VectorClock shown = VectorClock.ZERO;
-
-    void showToAll(VectorClock past) {
-        shown = shown.join(past);
+        long offset;
     }
 
-    boolean isShownToAll(Write write) {
-        return ThreadClock.includes(shown, write.access);
-    }
-
-    void forget(List<Write> writes) {
-        for (Write write : writes) {
-            if (write.behindFinalFields != null) {
-                showToAll(write.behindFinalFields);
+    WriteHistory of(MemoryCell cell) {
+        Object base = cell.base;
+        if (base.getClass().isArray()) {
+            int group = (int) (cell.position + 31L * Array.getLength(base)) & (ARRAY_GROUPS - 1);
+            WriteHistory history = ofElements[group];
+            if (history == null) {
+                history = new WriteHistory();
+                ofElements[group] = history;
             }
+            return history;
         }
-        writes.clear();
+        Key key = base instanceof Class<?> type
+                ? new Key(type, /* isStatic= */ true, cell.position)
+                : new Key(base.getClass(), /* isStatic= */ false, cell.position);
+        return ofFields.computeIfAbsent(key, any -> new WriteHistory());
     }
 
-    void forgetElements(Object array) {
-        Shadow shadow = objects.created == 0 ? null : objects.find(array);
-        if (shadow != null) {
-            for (Shadow.Variable element : shadow.removeAll()) {
-                if (element != null && element.history != null) {
-                    forget(element.history);
-                }
-            }
+    void add(Write write) {
+        latest.add(write);
+        if (write.cell.base.getClass().isArray()) {
+            latestOfArrays.add(write);
         }
+        size += of(write.cell).add(write);
     }
 
-    boolean mayHaveField(int number) {
-        return writtenFields.get(number);
-    }
-
-    /** Returns the writes of a variable, the oldest first, or null if none is known. */
+    /** Returns the variable of an instruction, or null if it is unknown. See {@code MemoryHooks.field} for the parameters. */
     @Nullable
-    List<Write> find(Object base, int key) {
-        Shadow shadow = objects.created == 0 ? null : objects.find(base);
-        Shadow.Variable variable = shadow == null ? null : shadow.find(key);
-        return variable == null || variable.history == null || variable.history.isEmpty() ? null : variable.history;
+    MemoryCell cellOf(Object target, String name) {
+        Field field = fields.computeIfAbsent(name, any -> new Field());
+        boolean isStatic = target instanceof Class;
+        Class<?> type = isStatic ? (Class<?>) target : target.getClass();
+        if (type != field.latestType && (field.declaring == null || !field.declaring.isAssignableFrom(type))) {
+            locate(field, type, name, isStatic);
+        }
+        field.latestType = type;
+        return field.declaring == null
+                ? null
+                : MemoryCell.ofField(
+                        isStatic ? field.declaring : target, field.offset, name.charAt(name.indexOf(':') + 1));
     }
 
-    void add(Object base, int key, Write write) {
-        if (objects.created >= VARIABLES_MAX) {
-            clear();
+    private static void locate(Field field, Class<?> type, String name, boolean isStatic) {
+        int colon = name.indexOf(':');
+        int dot = name.lastIndexOf('.', colon);
+        Class<?> declaring = type;
+        while (declaring != null && !declaring.getName().equals(name.substring(0, dot))) {
+            declaring = declaring.getSuperclass();
         }
-        if (!base.getClass().isArray()) {
-            writtenFields.set(key);
+        field.declaring = declaring;
+        if (declaring != null) {
+            field.offset =
+                    MemoryCell.offsetOf(declaring, name.substring(dot + 1, colon), name.substring(colon + 1), isStatic);
         }
-        Shadow.Variable variable = objects.variableOf(objects.of(base), key);
-        if (variable.history == null) {
-            variable.history = new ArrayList<>(2);
-        } else if (variable.history.size() == WRITES_MAX) {
-            forget(variable.history.subList(0, 1));
-        }
-        variable.history.add(write);
     }
 
     void clear() {
-        shown = VectorClock.ZERO;
-        if (objects.created > 0) {
-            objects = new ShadowTable();
-            writtenFields.clear();
-        }
+        ofFields.clear();
+        Arrays.fill(ofElements, null);
+        size = 0;
     }
 }

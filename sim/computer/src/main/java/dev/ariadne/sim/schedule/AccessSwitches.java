@@ -75,8 +75,8 @@ final class AccessSwitches {
         return true;
     }
 
-    /** Returns whether a read that may be stale is stale. The chance falls with the number of such reads at the site. */
-    boolean readsStale(Site site) {
+    /** Returns whether a read is stale, or a weak compare-and-set fails. The chance falls with the number of such choices at the site. */
+    boolean hasWeakOutcome(Site site) {
         return staleReads != null && staleReads.nextInt(2 + site.staleChoices++ / HALVING_PASSES) == 0;
     }
 

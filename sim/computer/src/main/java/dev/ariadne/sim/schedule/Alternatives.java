@@ -41,7 +41,7 @@ public final class Alternatives {
         /** A new thread starts late, so another thread runs first without any preemption. */
         LATE_START,
         GROUP,
-        /** A read is stale, or a wait ends spuriously. */
+        /** A read is stale, a weak compare-and-set fails, or a wait ends spuriously. */
         SURPRISE,
         /** A thread stalls until a timer has fired; see {@link TimerRaces}. */
         STALL,
@@ -156,9 +156,14 @@ public final class Alternatives {
         conflicts.add(event, object);
     }
 
-    /** Adds a read that could be stale. */
-    public void read(Site site, long nth) {
-        offer(new Switch(site.machine, site.name, nth, Switch.STALE_READ), site.staleChoices++);
+    /** Adds a pass that could have a weak outcome, such as {@link Switch#STALE_READ}. */
+    public void mayBeWeak(Site site, long nth, long kind) {
+        offer(new Switch(site.machine, site.name, nth, kind), site.staleChoices++);
+    }
+
+    /** Notes that a hold before an event would let a read of another thread miss a write. */
+    public void hidesStaleRead(Event event) {
+        event.raise(Promise.RACE);
     }
 
     /** Adds the wait that has just been counted. Waits in libraries never end spuriously, because the user could not fix the resulting bugs. */

@@ -15,8 +15,8 @@ final class Pending {
     /** The numbers of the waits that end spuriously. */
     final Set<Long> wakeUps = new LinkedHashSet<>();
 
-    /** The numbers of the passes whose reads are stale. */
-    final Set<Long> staleReads = new LinkedHashSet<>();
+    /** The numbers of the passes whose reads are stale, or whose weak compare-and-set fails. */
+    final Set<Long> weakOutcomes = new LinkedHashSet<>();
 
     private final List<Trigger> triggers = new ArrayList<>();
 

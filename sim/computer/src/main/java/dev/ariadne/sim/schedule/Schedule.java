@@ -1,7 +1,7 @@
 package dev.ariadne.sim.schedule;
 
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.race.ThreadClock;
+import dev.ariadne.sim.race.ThreadEvents;
 import dev.ariadne.sim.world.Variation;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
@@ -68,7 +68,7 @@ public final class Schedule {
     private boolean hasConcurrentOwnCode;
     private long workBeforeOverlap;
     private @Nullable ClockListener clockListener;
-    private ThreadClock.@Nullable Source clocks;
+    private ThreadEvents.@Nullable Source clocks;
 
     public Schedule(World world, Scheduling scheduling) {
         this.world = world;
@@ -149,7 +149,7 @@ public final class Schedule {
         return longestHoldNanos;
     }
 
-    /** Returns whether a read that races may return an older value. The run then needs the clocks of the race detector. */
+    /** Returns whether a read that races may return an older value, and a weak compare-and-set may fail. */
     public boolean permitsStaleReads() {
         return strategies.searchesDataRaces() || hasPlannedStaleRead;
     }
@@ -202,12 +202,12 @@ public final class Schedule {
                 Math.max(0, work - workBeforeOverlap), work + ScheduleCost.INITIALIZER_COST * initializers);
     }
 
-    public void useClocks(ThreadClock.Source source) {
+    public void useClocks(ThreadEvents.Source source) {
         clocks = source;
     }
 
-    public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
-        return clocks == null ? null : clocks.clockFor(process, thread, runsTestCode);
+    public @Nullable ThreadEvents eventsOf(ThreadEvents.Identity thread) {
+        return clocks == null ? null : clocks.eventsOf(thread);
     }
 
     /** Returns whether threads must report their steps inside the JDK's classes. */
@@ -276,8 +276,8 @@ public final class Schedule {
         Pending pending = sitesOf(planned.machine()).pendingAt(planned.site());
         if (planned.nanos() == Switch.WAKE_UP) {
             pending.wakeUps.add(planned.nth());
-        } else if (planned.nanos() == Switch.STALE_READ) {
-            pending.staleReads.add(planned.nth());
+        } else if (!planned.isHold()) {
+            pending.weakOutcomes.add(planned.nth());
             hasPlannedStaleRead = true;
         } else {
             pending.holds.put(planned.nth(), planned.nanos());
@@ -472,14 +472,18 @@ public final class Schedule {
         return wakesUp;
     }
 
-    /** Returns whether the read at a pass of a site is stale, given that the memory model permits that. */
-    public boolean readsStaleAt(Site site, long nth) {
-        boolean isStale = (site.pending != null && !isPlanOver() && site.pending.staleReads.contains(nth))
-                || strategies.readsStaleAt(site);
-        if (isStale) {
-            record(site, nth, Switch.STALE_READ);
+    /**
+     * Returns whether the instruction at a pass of a site has its weak outcome, given that the memory model permits that.
+     *
+     * @param kind {@link Switch#STALE_READ} or {@link Switch#FAILED_SWAP}
+     */
+    public boolean hasWeakOutcomeAt(Site site, long nth, long kind) {
+        boolean isWeak = (site.pending != null && !isPlanOver() && site.pending.weakOutcomes.contains(nth))
+                || strategies.hasWeakOutcomeAt(site);
+        if (isWeak) {
+            record(site, nth, kind);
         }
-        return isStale;
+        return isWeak;
     }
 
     private void record(Site site, long nth, long nanos) {

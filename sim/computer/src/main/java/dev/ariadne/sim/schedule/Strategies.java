@@ -157,7 +157,7 @@ public final class Strategies {
         return permitsWakeUps && wakeUps != null && schedule.generatesHolds() && wakeUps.wakesUpAt(site);
     }
 
-    boolean readsStaleAt(Site site) {
-        return accesses != null && schedule.disturbs() && accesses.readsStale(site);
+    boolean hasWeakOutcomeAt(Site site) {
+        return accesses != null && schedule.disturbs() && accesses.hasWeakOutcome(site);
     }
 }

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.race.StaleRead;
+import dev.ariadne.sim.race.ThreadMemory;
 import dev.ariadne.sim.schedule.Site;
+import org.jspecify.annotations.Nullable;
 
 /** Watches the threads of one process as they pass code sites. Each method runs on the thread that passes the site. */
 interface AccessListener {
@@ -22,4 +24,12 @@ interface AccessListener {
 
     /** Is called before a read that could be stale. */
     default void reads(SimThread thread, Site site, long nth, StaleRead read, boolean isStale) {}
+
+    /** Is called after a weak compare-and-set has found its expected value. */
+    default void swaps(SimThread thread, Site site, long nth, boolean fails) {}
+
+    /** See {@link ThreadMemory.Owner#holdAtLatestSite}. */
+    default @Nullable Runnable holdAtLatestSite(SimThread thread) {
+        return null;
+    }
 }

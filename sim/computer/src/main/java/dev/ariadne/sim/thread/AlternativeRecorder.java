@@ -6,6 +6,7 @@ import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.schedule.Alternatives;
 import dev.ariadne.sim.schedule.Event;
 import dev.ariadne.sim.schedule.Site;
+import dev.ariadne.sim.schedule.Switch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
 
 /** Fills the {@link Alternatives} of a run from the accesses of one process. */
 final class AlternativeRecorder implements AccessListener {
@@ -39,6 +41,9 @@ final class AlternativeRecorder implements AccessListener {
 
     /** The numbers of the exclusive locks of {@code java.util.concurrent} that each thread holds. */
     private final Map<Integer, List<Integer>> locks = new LinkedHashMap<>();
+
+    /** The latest event of each thread. */
+    private final Map<Integer, Event> latest = new LinkedHashMap<>();
 
     AlternativeRecorder(Alternatives alternatives) {
         this.alternatives = alternatives;
@@ -80,6 +85,7 @@ final class AlternativeRecorder implements AccessListener {
             countLock(access);
         }
         Event event = new Event(access.site, access.thread.number(), threads.host.worldNow());
+        latest.put(access.thread.number(), event);
         event.part = access.part;
         event.runnable = threads.runnableWithin(Alternatives.HOLD_NANOS);
         event.started = threads.started();
@@ -149,10 +155,25 @@ final class AlternativeRecorder implements AccessListener {
 
     @Override
     public void reads(SimThread thread, Site site, long nth, StaleRead read, boolean isStale) {
-        if (isStale) {
+        addOutcome(site, nth, Switch.STALE_READ, isStale);
+    }
+
+    @Override
+    public void swaps(SimThread thread, Site site, long nth, boolean fails) {
+        addOutcome(site, nth, Switch.FAILED_SWAP, fails);
+    }
+
+    private void addOutcome(Site site, long nth, long kind, boolean isWeak) {
+        if (isWeak) {
             alternatives.switched(site);
         } else {
-            alternatives.read(site, nth);
+            alternatives.mayBeWeak(site, nth, kind);
         }
+    }
+
+    @Override
+    public @Nullable Runnable holdAtLatestSite(SimThread thread) {
+        Event event = latest.get(thread.number());
+        return event == null ? null : () -> alternatives.hidesStaleRead(event);
     }
 }

@@ -147,14 +147,14 @@ final class Computation {
     void synchronizes() {
         flagIterations = 0;
         if (thread.memory != null) {
-            thread.memory.synchronize();
+            thread.memory.poll();
         }
     }
 
     /** Observed code is too slow to spin through a long sleep, so a run with such code lets the other threads run, or skips towards the end of that sleep. */
     void afterFlagIterations(int count) {
         if (thread.memory != null) {
-            thread.memory.iteratedOnFlag(count);
+            thread.memory.loops.iteratedOnFlag(count);
         }
         flagIterations += count;
         if (flagIterations < FLAG_ITERATIONS_MAX) {
@@ -179,9 +179,9 @@ final class Computation {
         ThreadMemory memory = thread.memory;
         boolean isFlagLoop = memory == null
                 ? !threads.schedule.permitsStaleReads()
-                : SimThread.simulate(() -> memory.iteratedWithCallbacks(total));
-        if (isFlagLoop && memory != null && memory.keepsMissingWrite()) {
-            memory.iteratedOnFlag(count); // a pause would show the write
+                : SimThread.simulate(() -> memory.loops.iteratedWithCallbacks(total));
+        if (isFlagLoop && memory != null && memory.loops.keepsMissingWrite()) {
+            memory.loops.iteratedOnFlag(count); // a pause would show the write
         } else if (isFlagLoop) {
             afterFlagIterations(count);
         }
@@ -231,7 +231,7 @@ final class Computation {
         // The state of the loop does not show a write that the thread has yet to see.
         if (nanos == 0
                 || threads.frozenTime.isActive()
-                || (thread.memory != null && thread.memory.keepsMissingWrite())) {
+                || (thread.memory != null && thread.memory.loops.keepsMissingWrite())) {
             return false;
         }
         checkBusyLoop();

@@ -12,7 +12,7 @@ import dev.ariadne.sim.hook.thread.LoopHooks;
 import dev.ariadne.sim.hook.thread.ThreadHooks;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.race.StaleRead;
-import dev.ariadne.sim.race.ThreadClock;
+import dev.ariadne.sim.race.ThreadEvents;
 import dev.ariadne.sim.race.ThreadMemory;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
 import dev.ariadne.sim.schedule.StepVisits;
@@ -61,8 +61,8 @@ public final class SimThread extends ProcessGuest {
     /** Null unless the run is traced. */
     final @Nullable ThreadObserver observer;
 
-    /** Null unless the run detects data races. */
-    private final @Nullable ThreadClock clock;
+    /** Null unless the run detects data races or permits stale reads. */
+    private final @Nullable ThreadEvents events;
 
     /** Null unless the run permits stale reads. */
     final @Nullable ThreadMemory memory;
@@ -93,9 +93,11 @@ public final class SimThread extends ProcessGuest {
         observer = threads.activities().observe(this);
         listener = observer == null ? null : new TraceListener(this, observer);
         draws = threads.host.draws("thread.draws." + number);
-        clock = threads.schedule.clockFor(threads.process, thread.getName(), threads.owner.runsTestCode());
-        races = clock;
-        memory = clock != null && threads.schedule.permitsStaleReads() ? clock.permitStaleReads(new Reader()) : null;
+        events = threads.schedule.eventsOf(new ThreadEvents.Identity(
+                threads.process, thread.getName(), threads.owner.runsTestCode(), new Reader()));
+        races = events;
+        memory = events == null ? null : events.memory;
+        memoryListener = memory;
         execution = new Execution(this);
         computation = new Computation(this, threads);
         inside = isCarried(); // until it begins
@@ -108,8 +110,18 @@ public final class SimThread extends ProcessGuest {
         }
 
         @Override
-        public boolean isUserClass(String name) {
-            return threads.owner.isUserClass(name);
+        public boolean isAlone() {
+            return !threads.areSeveral();
+        }
+
+        @Override
+        public boolean choosesToFail(CodeSite code) {
+            return passes.choosesToFail(code);
+        }
+
+        @Override
+        public @Nullable Runnable holdAtLatestSite() {
+            return threads.accesses == null ? null : threads.accesses.holdAtLatestSite(SimThread.this);
         }
 
         @Override
@@ -228,6 +240,7 @@ public final class SimThread extends ProcessGuest {
         boolean wasInside = inside;
         inside = true;
         try {
+            switchMemory();
             EventSamples samples = threads.host.world().samples();
             if (samples.isDue() && !killed) {
                 samples.add(threads.owner.name(), startLine());
@@ -238,10 +251,17 @@ public final class SimThread extends ProcessGuest {
                     execution.handOver(next);
                 }
             }
+            switchMemory();
         } finally {
             inside = wasInside;
         }
         checkAlive();
+    }
+
+    private void switchMemory() {
+        if (memory != null) {
+            memory.atSwitch();
+        }
     }
 
     @Override
@@ -307,14 +327,14 @@ public final class SimThread extends ProcessGuest {
     /** Orders this thread after another one. If the other thread is unknown, such as that of the test, this thread follows all threads. */
     void follow(@Nullable Guest other) {
         Thread caller = Thread.currentThread();
-        if (clock != null && (Guest.of(caller) == null || isOfSameRun(caller))) {
-            clock.follow(other instanceof SimThread known ? known.clock : null);
+        if (events != null && (Guest.of(caller) == null || isOfSameRun(caller))) {
+            events.follow(other instanceof SimThread known ? known.events : null);
         }
     }
 
     /** Reports a write to the direction of a TCP connection that the key identifies. */
     public void sendsOn(int key) {
-        if (clock != null && threads.owner.isUnderTest()) {
+        if (events != null && threads.owner.isUnderTest()) {
             reportIo(RaceHooks.Event.SEND, null, key);
         }
     }
@@ -325,7 +345,7 @@ public final class SimThread extends ProcessGuest {
     }
 
     private void precedeCallerIfEnded() {
-        if (clock != null && state == State.ENDED && current() instanceof SimThread caller) {
+        if (events != null && state == State.ENDED && current() instanceof SimThread caller) {
             caller.follow(this);
         }
     }
@@ -551,7 +571,7 @@ public final class SimThread extends ProcessGuest {
         callerPolled();
         if (current() == this) {
             computation.beforeInterruptPoll();
-        } else if (clock != null && waits.isInterrupted && current() instanceof SimThread caller) {
+        } else if (events != null && waits.isInterrupted && current() instanceof SimThread caller) {
             caller.follow(this); // an interrupt happens before its detection by any thread (JLS 17.4.4)
         }
         return waits.isInterrupted;
@@ -603,6 +623,7 @@ public final class SimThread extends ProcessGuest {
         if (state != State.ENDED) {
             inside = true;
             state = State.ENDED;
+            switchMemory();
             computation.end();
             threads.ended(this);
             waits.wakeJoiners();
@@ -819,6 +840,9 @@ public final class SimThread extends ProcessGuest {
     @Override
     public void captured(Throwable thrown) {
         threads.activities().setInFuture(thrown, true);
+        if (memory != null) {
+            simulate(memory::caught);
+        }
         simulate(() -> threads.owner.captured(this, thrown));
     }
 

@@ -8,6 +8,7 @@ import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
 import dev.ariadne.sim.schedule.Strategies;
+import dev.ariadne.sim.schedule.Switch;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -265,6 +266,9 @@ final class SitePasses implements Pass {
 
     /** Holds the thread unless the duration is {@link Schedule#NO_HOLD}, and reports the pass to the listener. */
     private void pass(Site site, Site before, long nanos) {
+        if (thread.memory != null && thread.memory.hasWorkAtPass()) {
+            SimThread.simulate(thread.memory::beforePass);
+        }
         latest = site;
         latestPass = site.passes();
         AccessListener listener = threads.accesses;
@@ -368,14 +372,28 @@ final class SitePasses implements Pass {
 
     /** Returns whether the read that follows the latest site is stale. The hooks must be disabled. */
     boolean choosesToMiss(StaleRead read) {
-        if (latest == null || thread.loaderDepth > 0 || threads.frozenTime.isActive()) {
-            return false;
-        }
-        boolean isStale = schedule.readsStaleAt(latest, latestPass);
-        if (threads.accesses != null) {
-            threads.accesses.reads(thread, latest, latestPass, read, isStale);
+        Site site = latestAt(read.read().site());
+        boolean isStale = site != null && schedule.hasWeakOutcomeAt(site, latestPass, Switch.STALE_READ);
+        if (site != null && threads.accesses != null) {
+            threads.accesses.reads(thread, site, latestPass, read, isStale);
         }
         return isStale;
+    }
+
+    /** Like {@link #choosesToMiss}, for a weak compare-and-set. */
+    boolean choosesToFail(CodeSite code) {
+        Site site = latestAt(code);
+        boolean fails = site != null && schedule.hasWeakOutcomeAt(site, latestPass, Switch.FAILED_SWAP);
+        if (site != null && threads.accesses != null) {
+            threads.accesses.swaps(thread, site, latestPass, fails);
+        }
+        return fails;
+    }
+
+    /** Returns null unless a plan can name the pass of the current instruction. */
+    private @Nullable Site latestAt(CodeSite code) {
+        boolean hasPass = latest != null && latest.code().equals(code) && !code.equals(CodeSite.UNKNOWN);
+        return hasPass && thread.loaderDepth == 0 && !threads.frozenTime.isActive() ? latest : null;
     }
 
     boolean takeSpuriousWakeUp() {

@@ -116,6 +116,13 @@ final class SwitchRecorder implements AccessListener {
         }
     }
 
+    @Override
+    public void swaps(SimThread thread, Site site, long nth, boolean fails) {
+        if (fails) {
+            add(Kind.FAILED_SWAP, thread, site, true, 0);
+        }
+    }
+
     /**
      * Returns the number of the new activity.
      *

@@ -116,6 +116,8 @@ public record Activity(
         SPURIOUS_WAKE_UP(Category.THREAD, "wakes up spuriously when it"),
         /** A read returns an older value. A {@code MissedWrite} names the write. */
         STALE_READ(Category.THREAD, "gets an old value when it"),
+        /** A weak compare-and-set fails, although its variable has the expected value. */
+        FAILED_SWAP(Category.THREAD, "gets a spurious failure when it"),
         /** A file operation has taken at least {@link #LONG_WAIT_NANOS}. The position is its duration. */
         DISK_WAIT(Category.THREAD, "end a long wait for the disk"),
         /** An exception interrupts the user's code. The text describes the exception. */
@@ -144,7 +146,11 @@ public record Activity(
 
         /** Returns whether activities of this kind show how threads were interleaved. */
         public boolean isOfSchedule() {
-            return this == STEP || this == HOLD || this == SPURIOUS_WAKE_UP || this == STALE_READ;
+            return this == STEP
+                    || this == HOLD
+                    || this == SPURIOUS_WAKE_UP
+                    || this == STALE_READ
+                    || this == FAILED_SWAP;
         }
 
         /** Returns whether activities of this kind describe what a crash has discarded. */

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.check;
 
 import dev.ariadne.sim.race.Detector;
+import dev.ariadne.sim.race.Memory;
 import dev.ariadne.sim.race.Race;
-import dev.ariadne.sim.race.ThreadClock;
-import dev.ariadne.sim.race.ThreadMemory;
-import dev.ariadne.sim.world.Origin;
+import dev.ariadne.sim.race.StaleRead;
+import dev.ariadne.sim.race.ThreadEvents;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a run has the detector, and which of its races are harmful. */
+/** Decides whether a run has the detector and stale reads, and which of its races are harmful. */
 @Internal
-public final class RaceCheck implements ThreadClock.Source {
+public final class RaceCheck implements ThreadEvents.Source {
     /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
     public static final int ONE_IN = 5;
 
@@ -31,11 +31,9 @@ public final class RaceCheck implements ThreadClock.Source {
     private final Map<String, Listed> listed = new TreeMap<>();
     private BooleanSupplier isSampled;
     private @Nullable Class<?> testClass;
-    private final BooleanSupplier needsClocks;
+    private final BooleanSupplier permitsStaleReads;
     private @Nullable Detector detector;
-
-    /** False if the detector only supplies its clocks. */
-    private boolean reportsRaces;
+    private @Nullable Memory memory;
 
     private boolean hasThreads;
     private boolean hasStoppedEarly;
@@ -52,9 +50,8 @@ public final class RaceCheck implements ThreadClock.Source {
         }
     }
 
-    /** @param needsClocks returns whether the run permits stale reads */
-    public RaceCheck(Alarms alarms, boolean isRequested, BooleanSupplier needsClocks) {
-        this.needsClocks = needsClocks;
+    public RaceCheck(Alarms alarms, boolean isRequested, BooleanSupplier permitsStaleReads) {
+        this.permitsStaleReads = permitsStaleReads;
         this.alarms = alarms;
         isSampled = () -> isRequested;
     }
@@ -66,16 +63,17 @@ public final class RaceCheck implements ThreadClock.Source {
         isSampled = () -> isRequested.getAsBoolean() || isChosen.getAsBoolean();
     }
 
-    /** Returns the clock of a new thread, or null if the run has no detector. The first thread decides, because the detector must see all threads. */
+    /** The first thread decides what the run has, because the clocks must see all threads. */
     @Override
-    public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
+    public @Nullable ThreadEvents eventsOf(ThreadEvents.Identity thread) {
         if (!hasThreads) {
-            reportsRaces = alarms.settings.isAllowed(GenericCheck.DATA_RACE)
+            boolean reportsRaces = alarms.settings.isAllowed(GenericCheck.DATA_RACE)
                     && (alarms.settings.isRequested(GenericCheck.DATA_RACE) || isSampled.getAsBoolean());
-            detector = reportsRaces || needsClocks.getAsBoolean() ? new Detector(found::add) : null;
+            detector = reportsRaces ? new Detector(found::add) : null;
+            memory = permitsStaleReads.getAsBoolean() ? new Memory() : null;
         }
         hasThreads = true;
-        return detector == null ? null : new ThreadClock(detector, process, thread, runsTestCode);
+        return detector == null && memory == null ? null : new ThreadEvents(thread, detector, memory);
     }
 
     /** Orders everything that has happened so far before everything that follows. */
@@ -83,16 +81,22 @@ public final class RaceCheck implements ThreadClock.Source {
         if (detector != null) {
             detector.barrier();
         }
+        if (memory != null) {
+            memory.barrier();
+        }
     }
 
-    /** Stops the detector, and reports its races. */
+    /** Stops the detector and the stale reads, and reports the endless loops and the races. */
     public void endRun() {
+        if (memory != null) {
+            memory.close();
+            memory.endlessLoops().forEach(this::report);
+        }
         if (detector == null) {
             return;
         }
-        hasStoppedEarly = reportsRaces && detector.isExhausted();
+        hasStoppedEarly = detector.isExhausted();
         detector.close();
-        detector.endlessLoops().forEach(this::report);
         reportNewRaces(race -> race.summary() + "\n" + race.acceptance());
     }
 
@@ -103,9 +107,6 @@ public final class RaceCheck implements ThreadClock.Source {
 
     private void reportNewRaces(Function<Race, String> describe) {
         Map<String, Listed> added = new TreeMap<>();
-        if (!reportsRaces) {
-            found.clear();
-        }
         boolean isRequested = alarms.settings.isRequested(GenericCheck.DATA_RACE);
         for (Race race : found) {
             if (alarms.settings
@@ -134,15 +135,13 @@ public final class RaceCheck implements ThreadClock.Source {
         }
     }
 
-    private void report(ThreadMemory.EndlessLoop loop) {
-        String detail = "The loop of thread \"" + loop.thread() + "\" waits for "
-                + loop.read().variable() + " at "
-                + Origin.line(loop.read().read().frame())
-                + ", but may never see the write at "
-                + Origin.line(loop.read().write().frame()) + ". "
-                + loop.read().remedy();
-        Alarm where =
-                new Alarm(detail, new StackTraceElement[] {loop.read().read().frame()}, null);
+    private void report(Memory.EndlessLoop loop) {
+        StaleRead.Access read = loop.read().read();
+        String detail = "The loop of thread \"" + loop.thread() + "\" waits for " + read.variable() + " at "
+                + read.line() + ", but may never see the write at "
+                + loop.read().write().line() + ". "
+                + loop.read().remedyOfLoop();
+        Alarm where = new Alarm(detail, new StackTraceElement[] {read.site().frame()}, null);
         alarms.add(FailureType.ENDLESS_LOOP.label, detail, where, null, /* isFatal= */ true);
     }
 
@@ -166,7 +165,7 @@ public final class RaceCheck implements ThreadClock.Source {
     }
 
     public boolean hasDetector() {
-        return reportsRaces;
+        return detector != null;
     }
 
     public boolean hasStoppedEarly() {

@@ -473,7 +473,7 @@ public sealed interface Fault {
     record AtSite(int node, String site, long nth, Fault fault) implements Fault {
         public AtSite {
             checkSite(node, site, nth);
-            checkArgument(!Switches.isSwitch(fault), "a hold, wake-up or stale read names its own site");
+            checkArgument(!Switches.isSwitch(fault), "a hold, wake-up, stale read or failed swap names its own site");
         }
     }
 
@@ -498,6 +498,13 @@ public sealed interface Fault {
     /** Lets the read at the machine's {@code nth} pass through a code site return the oldest value that the memory model permits. */
     record StaleRead(int node, String site, long nth) implements Fault {
         public StaleRead {
+            checkSite(node, site, nth);
+        }
+    }
+
+    /** Lets the weak compare-and-set at the machine's {@code nth} pass through a code site fail, although it finds its expected value. */
+    record FailedSwap(int node, String site, long nth) implements Fault {
+        public FailedSwap {
             checkSite(node, site, nth);
         }
     }

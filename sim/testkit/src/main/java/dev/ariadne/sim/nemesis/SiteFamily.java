@@ -16,6 +16,7 @@ final class SiteFamily implements FaultFamily {
                 new FaultForm("hold", Group.OTHER, Fault.Hold.class, "node site nth for"),
                 new FaultForm("wake-up", Group.OTHER, Fault.WakeUp.class, "node site nth"),
                 new FaultForm("stale-read", Group.OTHER, Fault.StaleRead.class, "node site nth"),
+                new FaultForm("failed-swap", Group.OTHER, Fault.FailedSwap.class, "node site nth"),
                 new FaultForm("at-site", Group.OTHER, Fault.AtSite.class, "node site nth inject"));
     }
 
@@ -38,6 +39,8 @@ final class SiteFamily implements FaultFamily {
             return "a thread of " + names.apply(f.node()) + " wakes up spuriously at " + site(f.site(), f.nth());
         } else if (fault instanceof Fault.StaleRead f) {
             return "a thread of " + names.apply(f.node()) + " reads an old value at " + site(f.site(), f.nth());
+        } else if (fault instanceof Fault.FailedSwap f) {
+            return "a weak compare-and-set of " + names.apply(f.node()) + " fails at " + site(f.site(), f.nth());
         }
         throw new AssertionError(fault);
     }

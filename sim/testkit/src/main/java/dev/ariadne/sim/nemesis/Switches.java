@@ -20,10 +20,13 @@ public final class Switches {
     }
 
     static boolean isSwitch(Fault fault) {
-        return fault instanceof Fault.Hold || fault instanceof Fault.WakeUp || fault instanceof Fault.StaleRead;
+        return fault instanceof Fault.Hold
+                || fault instanceof Fault.WakeUp
+                || fault instanceof Fault.StaleRead
+                || fault instanceof Fault.FailedSwap;
     }
 
-    /** Returns the holds, wake-ups and stale reads of a plan. */
+    /** Returns the holds, wake-ups, stale reads and failed swaps of a plan. */
     public static List<TimedFault> of(Plan plan) {
         return plan.faults().stream().filter(Switches::isSwitch).toList();
     }
@@ -74,6 +77,8 @@ public final class Switches {
     public static TimedFault toLine(Switch made) {
         if (made.nanos() == Switch.STALE_READ) {
             return new TimedFault(0, new Fault.StaleRead(made.machine(), made.site(), made.nth()));
+        } else if (made.nanos() == Switch.FAILED_SWAP) {
+            return new TimedFault(0, new Fault.FailedSwap(made.machine(), made.site(), made.nth()));
         }
         return new TimedFault(
                 0,
@@ -87,6 +92,8 @@ public final class Switches {
             return new Switch(hold.node(), hold.site(), hold.nth(), hold.nanos());
         } else if (line instanceof Fault.StaleRead read) {
             return new Switch(read.node(), read.site(), read.nth(), Switch.STALE_READ);
+        } else if (line instanceof Fault.FailedSwap swap) {
+            return new Switch(swap.node(), swap.site(), swap.nth(), Switch.FAILED_SWAP);
         }
         Fault.WakeUp wakeUp = (Fault.WakeUp) line;
         return new Switch(wakeUp.node(), wakeUp.site(), wakeUp.nth(), Switch.WAKE_UP);

@@ -50,7 +50,8 @@ class FaultMixTest {
                                         Fault.AtSite.class,
                                         Fault.Hold.class,
                                         Fault.WakeUp.class,
-                                        Fault.StaleRead.class)
+                                        Fault.StaleRead.class,
+                                        Fault.FailedSwap.class)
                                 .contains(type))
                         .map(Class::getSimpleName)
                         .sorted()

@@ -84,6 +84,7 @@ class PlanTextTest {
             new Fault.Hold(1, "com.acme.Client.send:42.2", 3, 17),
             new Fault.WakeUp(1, "Main.main:7", 1),
             new Fault.StaleRead(1, "Main.main:7~access", 2),
+            new Fault.FailedSwap(1, "Main.main:8", 3),
             new Fault.AtSite(1, "com.acme.Log.<init>:80~3fa2c001", 2, new Fault.Hang("leader", 1, 2, 3)),
             new Fault.Stop(1, 14),
             new Fault.StopTarget("leader", 15));

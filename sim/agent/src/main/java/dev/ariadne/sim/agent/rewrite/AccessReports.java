@@ -3,14 +3,11 @@ package dev.ariadne.sim.agent.rewrite;
 import dev.ariadne.sim.agent.CheckedSite;
 import dev.ariadne.sim.agent.CheckedSite.Kind;
 import dev.ariadne.sim.hook.RaceHooks;
-import dev.ariadne.sim.library.JacocoProbes;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -34,19 +31,11 @@ final class AccessReports extends SynchronizationReports {
     private final String className;
     private final String method;
     private final @Nullable String source;
-    private final boolean isObserved;
 
     /** For each type, the field that the current line has read most recently. */
     private final Map<String, String> fieldsOnLine = new HashMap<>();
 
     private int line = -1;
-    private boolean writesFinalField;
-
-    /** Whether local 0 still holds the object of a constructor. An optimizer may reuse that local, or omit it from a frame. */
-    private boolean hasThis = true;
-
-    /** Whether the method has JaCoCo's probes, which all threads write without synchronization. */
-    private boolean hasProbes;
 
     AccessReports(
             MethodVisitor next,
@@ -58,7 +47,6 @@ final class AccessReports extends SynchronizationReports {
         className = context.name().replace('/', '.');
         this.method = method;
         this.source = source;
-        isObserved = context.observedMethods().contains(method + descriptor);
     }
 
     @Override
@@ -66,49 +54,6 @@ final class AccessReports extends SynchronizationReports {
         line = number;
         fieldsOnLine.clear();
         super.visitLineNumber(number, start);
-    }
-
-    @Override
-    public void visitFrame(int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
-        hasThis &= localCount > 0 && (locals[0] instanceof String || Opcodes.UNINITIALIZED_THIS.equals(locals[0]));
-        super.visitFrame(type, localCount, locals, stackCount, stack);
-    }
-
-    @Override
-    public void visitVarInsn(int opcode, int slot) {
-        hasThis &= slot != 0 || opcode == Opcodes.ALOAD;
-        super.visitVarInsn(opcode, slot);
-    }
-
-    @Override
-    public void visitLdcInsn(Object value) {
-        hasProbes |= value instanceof ConstantDynamic constant && JacocoProbes.isAdded(constant.getName());
-        super.visitLdcInsn(value);
-    }
-
-    @Override
-    public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
-        writesFinalField |= opcode == Opcodes.PUTFIELD && mayBeMutable(descriptor) && hierarchy.isFinal(type, name);
-        boolean mayBeStale = isObserved && isPlain(type, name);
-        if (mayBeStale && isStatic(opcode)) {
-            // The report must precede the instruction, and must follow the initializer, during which threads can
-            // switch.
-            mv.visitFieldInsn(Opcodes.GETSTATIC, type, name, descriptor);
-            mv.visitInsn(Type.getType(descriptor).getSize() == 1 ? Opcodes.POP : Opcodes.POP2);
-            mv.visitLdcInsn(Type.getObjectType(type));
-            hook("staticHolder", "(Ljava/lang/Class;)V");
-            reportField(opcode, type, name, descriptor);
-            mv.visitFieldInsn(opcode, type, name, descriptor);
-        } else {
-            super.visitFieldInsn(opcode, type, name, descriptor);
-        }
-        if (mayBeStale) {
-            hook("accessed", "()V");
-        }
-    }
-
-    private static boolean isStatic(int opcode) {
-        return opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
     }
 
     private boolean isOfUser(String type, String field) {
@@ -119,10 +64,6 @@ final class AccessReports extends SynchronizationReports {
         return isOfUser(type, field)
                 && hierarchy.ownerOf(type, field).variables.contains(field)
                 && !hierarchy.ownerOf(type, field).volatiles.contains(field);
-    }
-
-    private static boolean mayBeMutable(String descriptor) {
-        return descriptor.length() > 1 && !descriptor.equals("Ljava/lang/String;");
     }
 
     @Override
@@ -138,19 +79,19 @@ final class AccessReports extends SynchronizationReports {
         if (isRead) {
             fieldsOnLine.put(descriptor.startsWith(ARRAY) ? ARRAY : descriptor, field);
         }
-        if (opcode == Opcodes.GETSTATIC && mayBeMutable(descriptor)) {
+        if (opcode == Opcodes.GETSTATIC) {
             String holder = Objects.requireNonNullElse(hierarchy.holder(type, name), declaring.name);
             mv.visitLdcInsn(holder.replace('/', '.'));
             report("acquire", RaceHooks.INITIALIZED);
-        } else if (isRead && isFinal && mayBeMutable(descriptor)) {
+        } else if (isRead && isFinal && MethodState.mayBeMutable(descriptor)) {
             pushOwner(opcode, descriptor);
             report("acquire", RaceHooks.INITIALIZED);
         }
         if (isPlain(type, name)) {
             pushOwner(opcode, descriptor);
             push(numberOf(field));
-            Kind kind = !isRead ? Kind.WRITE : mayBeMutable(descriptor) ? Kind.READ_REFERENCE : Kind.READ;
-            access(new CheckedSite(frame(), kind, field, "", descriptor, isStatic(opcode), isObserved));
+            Kind kind = !isRead ? Kind.WRITE : MethodState.mayBeMutable(descriptor) ? Kind.READ_REFERENCE : Kind.READ;
+            access(kind, field, "");
         }
     }
 
@@ -163,29 +104,22 @@ final class AccessReports extends SynchronizationReports {
     public void visitInsn(int opcode) {
         boolean loads = opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
         boolean stores = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
-        boolean isChecked = loads || (stores && !(hasProbes && opcode == Opcodes.BASTORE));
+        boolean isChecked = loads || (stores && !state.mayWriteProbe(opcode));
         if (isChecked) {
             Type[] value = Operands.ofElement(opcode);
             operands.save(value);
             mv.visitInsn(Opcodes.DUP2);
             access(loads ? Kind.READ_ELEMENT : Kind.WRITE_ELEMENT, fieldsOnLine.getOrDefault(ARRAY, ""), "");
             operands.restore(value);
-        } else if (opcode == Opcodes.RETURN && writesFinalField && hasThis && method.equals("<init>")) {
+        } else if (state.freezesAt(opcode) && state.hasThis()) {
             mv.visitVarInsn(Opcodes.ALOAD, 0);
             report("release", RaceHooks.INITIALIZED);
         }
         super.visitInsn(opcode);
-        if (isChecked && isObserved) {
-            hook("accessed", "()V");
-        }
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
-        hasProbes |= JacocoProbes.isAdded(name);
-        if (isObserved && (type.startsWith("java/") || type.startsWith(ARRAY))) {
-            reportArrays(type, name, Type.getArgumentTypes(descriptor));
-        }
         if (opcode != Opcodes.INVOKESTATIC && name.equals("clone") && descriptor.startsWith("()")) {
             mv.visitInsn(Opcodes.DUP); // the JVM reads the final fields
             report("acquire", RaceHooks.INITIALIZED);
@@ -224,35 +158,13 @@ final class AccessReports extends SynchronizationReports {
         super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
     }
 
-    /** Reports the arrays that a call passes to the JDK. */
-    private void reportArrays(String type, String name, Type[] arguments) {
-        if (type.startsWith(ARRAY) && name.equals("clone")) {
-            mv.visitInsn(Opcodes.DUP);
-            hook("escapes", "(Ljava/lang/Object;)V");
-        }
-        for (int i = 0; i < arguments.length; i++) {
-            if (arguments[i].getSort() == Type.ARRAY
-                    || (name.equals("arraycopy") && Operands.isReference(arguments[i]))) {
-                Type[] above = Arrays.copyOfRange(arguments, i + 1, arguments.length);
-                operands.save(above);
-                mv.visitInsn(Opcodes.DUP);
-                hook("escapes", "(Ljava/lang/Object;)V");
-                operands.restore(above);
-            }
-        }
-    }
-
     private StackTraceElement frame() {
         return new StackTraceElement(className, method, source, line);
     }
 
-    private int access(Kind kind, String field, String called) {
-        return access(new CheckedSite(frame(), kind, field, called, "", /* isStatic= */ false, isObserved));
-    }
-
     /** Reports an access, and returns the index of its site. The target and the key must be on the stack. */
-    private int access(CheckedSite site) {
-        int index = CheckedSite.indexOf(site);
+    private int access(Kind kind, String field, String called) {
+        int index = CheckedSite.indexOf(new CheckedSite(frame(), kind, field, called));
         push(index);
         hook("access", "(Ljava/lang/Object;II)V");
         return index;

@@ -331,6 +331,9 @@ public final class Hierarchy {
         final Set<String> volatiles = new HashSet<>();
         final Set<String> finals = new HashSet<>();
 
+        /** The type of each field. It is empty if several fields have that name, as they can in obfuscated code. */
+        final Map<String, String> descriptors = new HashMap<>();
+
         /** The fields that are not final. */
         final Set<String> variables = new HashSet<>();
 
@@ -378,6 +381,7 @@ public final class Hierarchy {
         @Override
         public @Nullable FieldVisitor visitField(
                 int access, String name, String descriptor, @Nullable String signature, @Nullable Object value) {
+            info.descriptors.put(name, info.descriptors.containsKey(name) ? "" : descriptor);
             if ((access & Opcodes.ACC_FINAL) == 0) {
                 info.variables.add(name);
             } else {

@@ -41,6 +41,7 @@ public final class ProgramClass extends ClassVisitor {
      * @param swapsStatics whether several processes use the class at once, each with its own static fields
      * @param observedMethods the methods that report their accesses; see {@link AccessTargets}
      * @param reportsLines returns whether a method reports its lines; see {@link LineReports}
+     * @param unmodelledMethods observed methods that are too large for {@link MemoryReports}
      * @param uncheckedMethods methods that are too large to report to the detector of data races
      * @param leanMethods methods that exceed the JVM's size limit unless optional code is left out
      * @param retainingBootstraps collects the bootstrap methods whose results could keep objects from an earlier process
@@ -55,6 +56,7 @@ public final class ProgramClass extends ClassVisitor {
             Operands.Locals locals,
             Set<String> observedMethods,
             Predicate<String> reportsLines,
+            Set<String> unmodelledMethods,
             Set<String> uncheckedMethods,
             Set<String> leanMethods,
             Set<String> retainingBootstraps) {
@@ -114,6 +116,7 @@ public final class ProgramClass extends ClassVisitor {
                 method -> isUserCode && !withoutLines.contains(method),
                 new HashSet<>(),
                 new HashSet<>(),
+                new HashSet<>(),
                 new HashSet<>());
         while (true) {
             hierarchy.journal().restart();
@@ -127,7 +130,8 @@ public final class ProgramClass extends ClassVisitor {
             } catch (MethodTooLargeException e) {
                 String method = e.getMethodName().startsWith(ClassShape.GENERATED) ? "<clinit>" : e.getMethodName();
                 // A method keeps its switch points if possible, because observing a run must not change it.
-                if (!context.uncheckedMethods.add(method + e.getDescriptor())
+                if (!(observesAccesses && context.unmodelledMethods.add(method + e.getDescriptor()))
+                        && !context.uncheckedMethods.add(method + e.getDescriptor())
                         && !(isUserCode && withoutLines.add(method + e.getDescriptor()))
                         && !context.observedMethods.remove(method + e.getDescriptor())
                         && !context.leanMethods.add(method + e.getDescriptor())) {
@@ -268,6 +272,9 @@ public final class ProgramClass extends ClassVisitor {
         body.visitMethodInsn(Opcodes.INVOKESTATIC, name, PREPARE, "()V", false);
         body.visitLabel(ready);
         frame(body, Opcodes.F_SAME);
+        if (!context.observedMethods.isEmpty() || !context.unmodelledMethods.isEmpty()) {
+            MemoryReports.usesClass(body, name);
+        }
         body.visitInsn(Opcodes.RETURN);
         end(body);
     }

@@ -4,6 +4,7 @@ import dev.ariadne.sim.agent.HookClasses;
 import dev.ariadne.sim.agent.bytecode.Loops;
 import dev.ariadne.sim.agent.bytecode.ReleaseHandlers;
 import dev.ariadne.sim.agent.rules.Rules;
+import dev.ariadne.sim.library.JacocoProbes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,6 +33,10 @@ final class ProgramMethod extends CallRewriter {
     private final boolean isLoadClass;
 
     private final SwitchPoints points;
+
+    /** Null unless the method reports to the model of stale reads. */
+    private final @Nullable MemoryReports memory;
+
     private final boolean hasFrames;
     private final boolean canLinkLate;
     private final Label from = new Label();
@@ -40,9 +45,11 @@ final class ProgramMethod extends CallRewriter {
 
     /**
      * Maps each handler that could catch {@code Gone} to its new entry point. The entry points are placed after the method's code, where no handler
-     * applies, so they can rethrow {@code Gone}.
+     * applies, so they can rethrow {@code Gone}. With {@link #memory}, all handlers have such an entry point.
      */
     private final Map<Label, Label> entries = new LinkedHashMap<>();
+
+    private final List<Label> catchingAll = new ArrayList<>();
 
     /** The stack map frame at each label that has one. */
     private final Map<Label, Frame> frames = new HashMap<>();
@@ -95,6 +102,12 @@ final class ProgramMethod extends CallRewriter {
         isSynchronized = (access & Opcodes.ACC_SYNCHRONIZED) != 0 || isJvmInitializer;
         isLoadClass = !isStatic && (method + descriptor).equals("loadClass(Ljava/lang/String;)Ljava/lang/Class;");
         points = new SwitchPoints(mv, context, method, descriptor, source);
+        memory = context.observedMethods().contains(method + descriptor)
+                        && !context.unmodelledMethods().contains(method + descriptor)
+                        && !JacocoProbes.isAdded(method)
+                        && mv.getDelegate() instanceof SynchronizationReports reports
+                ? new MemoryReports(reports.state, context, points, method + descriptor, isStatic)
+                : null;
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
         counters = loops == null ? null : new LoopCounters(mv, loops, context, method + descriptor);
@@ -122,6 +135,9 @@ final class ProgramMethod extends CallRewriter {
     @Override
     public void visitCode() {
         super.visitCode();
+        if (context.unmodelledMethods().contains(method)) {
+            MemoryReports.beginUnreported(mv, method);
+        }
         if (isLoadClass) {
             findHooks();
             loading("beginsLoading");
@@ -246,6 +262,9 @@ final class ProgramMethod extends CallRewriter {
             entersMonitor = null;
         }
         points.atLine(line);
+        if (memory != null) {
+            memory.atLine();
+        }
         if (counters != null) {
             counters.atLine(line);
         }
@@ -291,7 +310,11 @@ final class ProgramMethod extends CallRewriter {
             if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
                 leave();
             }
-            super.visitInsn(opcode);
+            if (memory == null) {
+                super.visitInsn(opcode);
+            } else {
+                memory.simple(opcode, () -> super.visitInsn(opcode));
+            }
         }
     }
 
@@ -323,10 +346,13 @@ final class ProgramMethod extends CallRewriter {
     @Override
     public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
         boolean catchesAll = type == null || type.equals("java/lang/Throwable") || type.equals("java/lang/Error");
+        if (catchesAll) {
+            catchingAll.add(handler);
+        }
         super.visitTryCatchBlock(
                 start,
                 releases.endOf(start, end, handler, type),
-                catchesAll ? entries.computeIfAbsent(handler, any -> new Label()) : handler,
+                catchesAll || memory != null ? entries.computeIfAbsent(handler, any -> new Label()) : handler,
                 type);
     }
 
@@ -368,8 +394,13 @@ final class ProgramMethod extends CallRewriter {
     private void enter(Label handler, Label entry) {
         super.visitLabel(entry);
         repeatFrame(handler);
-        super.visitInsn(Opcodes.DUP);
-        call(Rules.hook("MachineHooks.caught"), "(Ljava/lang/Throwable;)V");
+        if (catchingAll.contains(handler)) {
+            super.visitInsn(Opcodes.DUP);
+            call(Rules.hook("MachineHooks.caught"), "(Ljava/lang/Throwable;)V");
+        }
+        if (memory != null) {
+            memory.atHandler();
+        }
         super.visitJumpInsn(Opcodes.GOTO, handler);
     }
 
@@ -385,14 +416,35 @@ final class ProgramMethod extends CallRewriter {
     @Override
     public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
         points.beforeField(opcode, type, name, descriptor);
-        super.visitFieldInsn(opcode, type, name, descriptor);
+        if (memory == null) {
+            super.visitFieldInsn(opcode, type, name, descriptor);
+        } else {
+            memory.field(opcode, type, name, descriptor, () -> super.visitFieldInsn(opcode, type, name, descriptor));
+        }
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
-        if (!points.beforeCall(opcode, type, name, descriptor)) {
+        if (points.beforeCall(opcode, type, name, descriptor)) {
+            return;
+        } else if (memory == null) {
             rewriteCall(opcode, type, name, descriptor, isInterface);
-            points.afterCall(opcode, type, name, descriptor);
+        } else {
+            memory.call(opcode, type, name, descriptor, () -> rewriteCall(opcode, type, name, descriptor, isInterface));
+        }
+        points.afterCall(opcode, type, name, descriptor);
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        if (memory == null) {
+            super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+        } else {
+            memory.dynamicCall(
+                    descriptor,
+                    bootstrap,
+                    arguments,
+                    () -> super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.HookClasses;
+import dev.ariadne.sim.agent.KnownClasses;
 import dev.ariadne.sim.hook.RaceHooks;
 import java.util.Arrays;
 import org.objectweb.asm.MethodVisitor;
@@ -33,6 +34,9 @@ class SynchronizationReports extends MethodVisitor {
     /** This class and its nodes have no volatile fields. It writes them atomically, and reads them after a fence. */
     private static final String SKIP_LIST = "java/util/concurrent/ConcurrentSkipListMap";
 
+    /** This class can publish a task with a plain write of an array element, and relies on the fence of its lock. */
+    private static final String WORK_QUEUE = "java/util/concurrent/ForkJoinPool$WorkQueue";
+
     private static final String[] FILE_TYPES = {
         "java/io/File",
         "java/io/RandomAccessFile",
@@ -44,20 +48,23 @@ class SynchronizationReports extends MethodVisitor {
 
     final Hierarchy hierarchy;
     final Operands operands;
+    final MethodState state;
     private final boolean isOfProgram;
 
-    /** Whether this constructor has yet to call that of its superclass. Its object cannot be passed to a hook until then. */
-    private boolean isEarly;
+    /** Whether this is a class of the JDK whose threads may also communicate in ways that are not reported. */
+    private final boolean isUnknown;
 
-    private int unconstructed;
+    private final boolean isWorkQueue;
 
     SynchronizationReports(
             MethodVisitor next, Hierarchy hierarchy, Operands.Locals locals, String owner, String method) {
-        super(Opcodes.ASM9, next);
+        super(Opcodes.ASM9, new MethodState(next, hierarchy, method));
+        state = (MethodState) mv;
         this.hierarchy = hierarchy;
         operands = new Operands(next, locals, method);
         isOfProgram = hierarchy.isOfProgram(owner);
-        isEarly = method.startsWith("<init>");
+        isUnknown = !isOfProgram && !KnownClasses.contains(owner);
+        isWorkQueue = owner.equals(WORK_QUEUE);
     }
 
     static boolean concernsJdkClass(String type) {
@@ -74,16 +81,22 @@ class SynchronizationReports extends MethodVisitor {
     }
 
     @Override
-    public void visitTypeInsn(int opcode, String type) {
-        unconstructed += opcode == Opcodes.NEW ? 1 : 0;
-        super.visitTypeInsn(opcode, type);
+    public void visitInsn(int opcode) {
+        if (isWorkQueue && opcode == Opcodes.AASTORE) {
+            Type[] above = {Type.INT_TYPE, Type.getObjectType("java/lang/Object")};
+            operands.save(above);
+            mv.visitInsn(Opcodes.DUP);
+            report("release", RaceHooks.ANY);
+            operands.restore(above);
+        }
+        super.visitInsn(opcode);
     }
 
     @Override
     public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
         // A static access can run an initializer, during which other threads can run.
         boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
-        if (!isStatic && !(isEarly && opcode == Opcodes.PUTFIELD)) {
+        if (!isStatic && !(state.isEarly() && opcode == Opcodes.PUTFIELD)) {
             reportField(opcode, type, name, descriptor);
         }
         super.visitFieldInsn(opcode, type, name, descriptor);
@@ -125,13 +138,12 @@ class SynchronizationReports extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
-        if (name.equals("<init>") && unconstructed-- == 0) {
-            isEarly = false;
-        }
         boolean isHandle = type.equals("java/lang/invoke/VarHandle");
         boolean isUnsafe = type.equals("sun/misc/Unsafe") || type.equals("jdk/internal/misc/Unsafe");
         if (isOfProgram && (isHandle || isUnsafe) && name.endsWith("Fence")) {
             reportOn("FENCES", "exchange");
+        } else if ((isHandle || isUnsafe) && name.endsWith("Fence")) {
+            reportIfUnknown();
         } else if (opcode == Opcodes.INVOKEVIRTUAL
                 && (isHandle || (isUnsafe && descriptor.startsWith("(Ljava/lang/Object;J")))) {
             reportAtomic(name, Type.getArgumentTypes(descriptor));
@@ -143,7 +155,10 @@ class SynchronizationReports extends MethodVisitor {
         super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
         if (isOfProgram && mayObserveFile(type, name)) {
             reportOn("FILES", "acquire");
-        } else if (isOfProgram && type.equals("java/lang/ClassValue") && name.equals("get")) {
+        } else if (isOfProgram
+                && name.equals("get")
+                && descriptor.equals("(Ljava/lang/Class;)Ljava/lang/Object;")
+                && "java/lang/ClassValue".equals(hierarchy.inherits(type, name.concat(descriptor)))) {
             mv.visitInsn(Opcodes.DUP);
             report("exchange", RaceHooks.INITIALIZED);
         }
@@ -190,5 +205,13 @@ class SynchronizationReports extends MethodVisitor {
     final void report(String hook, int key) {
         mv.visitIntInsn(Opcodes.SIPUSH, key);
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, hook, "(Ljava/lang/Object;I)V", false);
+        reportIfUnknown();
+    }
+
+    private void reportIfUnknown() {
+        if (isUnknown) {
+            mv.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, HookClasses.internalName("MemoryHooks"), "synchronizes", "()V", false);
+        }
     }
 }

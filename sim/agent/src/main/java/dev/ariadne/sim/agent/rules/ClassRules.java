@@ -153,6 +153,10 @@ final class ClassRules {
         rules.outsideIf(link + rest, "LinkHooks.isShared");
         rules.outsideIf(link + "I" + rest, "LinkHooks.isShared");
 
+        // Only the first call of a VarHandle links its call site, so the synchronization of that work must not count.
+        rules.outside("java/lang/invoke/MethodHandleNatives.linkMethod(" + CLASS + "I" + CLASS + STRING + OBJECT + "["
+                + OBJECT + ")Ljava/lang/invoke/MemberName;");
+
         // The JDK permanently caches handles for classes of the system class loader, which must be the real one here.
         rules.outside(LOOKUP + "canBeCached(B" + CLASS + "Ljava/lang/invoke/MemberName;)Z");
 

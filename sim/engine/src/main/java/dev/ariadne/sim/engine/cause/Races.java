@@ -51,6 +51,9 @@ public final class Races {
         /** Returns whether the run passes without its stale reads. */
         boolean needsStaleReads();
 
+        /** Like {@link #needsWakeUps}, for the spurious failures of weak compare-and-sets. */
+        boolean needsFailedSwaps();
+
         /** See {@link Reruns#failsWithOtherChoicesAfter}. */
         boolean failsWithOtherChoicesAfter(long time);
 
@@ -141,6 +144,13 @@ public final class Races {
         if (staleRead.isPresent()) {
             return ofStaleRead(staleRead.get());
         }
+        Optional<Activity> swap = switches.stream()
+                .filter(step -> step.kind() == Kind.FAILED_SWAP)
+                .findFirst()
+                .filter(first -> reversal.needsFailedSwaps());
+        if (swap.isPresent()) {
+            return ofFailedSwap(swap.get());
+        }
         Optional<Activity> wakeUp = switches.stream()
                 .filter(step -> step.kind() == Kind.SPURIOUS_WAKE_UP)
                 .findFirst()
@@ -210,16 +220,29 @@ public final class Races {
                 .findFirst()
                 .orElseThrow()
                 .read();
-        String summary = "Stale read in " + run.name(main.machine()) + ": " + thread(main) + " reads "
-                + read.variable() + " at " + place(main) + ", and misses the write of thread \"" + read.writer()
-                + "\" at " + Origin.line(read.write().frame()) + ".";
-        List<String> details = List.of(
-                "The Java memory model permits this, because no lock or volatile field orders the write before the read.",
-                read.remedy());
+        return ofWeakOutcome(
+                        main,
+                        "Stale read in " + run.name(main.machine()) + ": " + thread(main) + " "
+                                + read.describe(place(main)) + ".",
+                        "The Java memory model permits this, because nothing orders the write before the read.",
+                        read.remedy())
+                .confirmedBy("every read returns the latest value");
+    }
+
+    private Cause ofFailedSwap(Activity main) {
+        return ofWeakOutcome(
+                        main,
+                        "Spurious failure in " + run.name(main.machine()) + ": the weak compare-and-set of "
+                                + thread(main) + " at " + place(main) + " fails, although it finds its expected value.",
+                        "Java permits this, and it happens on ARM.",
+                        "Repeat the call in a loop, or use compareAndSet or compareAndExchange.")
+                .confirmedBy("no compare-and-set fails spuriously");
+    }
+
+    private Cause ofWeakOutcome(Activity main, String summary, String... details) {
         List<Activity> rows = rows(main, Optional.empty());
         SideBySide table = rows.size() > 1 ? table(main, rows) : null;
-        return new Cause(Cause.Kind.RACE, main.machine(), main.time(), summary, details, rows, true, table)
-                .confirmedBy("every read returns the latest value");
+        return new Cause(Cause.Kind.RACE, main.machine(), main.time(), summary, List.of(details), rows, true, table);
     }
 
     /** Returns the steps of other threads that conflict with the delayed step of a hold, in the order in which they happened. */

@@ -187,8 +187,7 @@ final class OperationShrinker {
     /** The hold stays within the test's limit, and does not become a stall. */
     private long lengthen(long nanos) {
         long permitted = Simulator.of(failed.sim()).schedule().longestHoldNanos();
-        boolean isHold = nanos != Switch.WAKE_UP && nanos != Switch.STALE_READ;
-        return isHold ? Math.max(nanos, Math.min(permitted, DenseSchedule.LONGEST_HOLD_NANOS)) : nanos;
+        return nanos >= 0 ? Math.max(nanos, Math.min(permitted, DenseSchedule.LONGEST_HOLD_NANOS)) : nanos;
     }
 
     private static Plan reseed(Plan plan, Reseed last) {

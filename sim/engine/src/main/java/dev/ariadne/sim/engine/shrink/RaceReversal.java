@@ -9,6 +9,7 @@ import dev.ariadne.sim.nemesis.Fault.Hold;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Switch;
 import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
@@ -71,7 +72,12 @@ public final class RaceReversal implements Races.Reversal {
 
     @Override
     public boolean needsWakeUps() {
-        return passesWithout(Fault.WakeUp.class) && failsWithFurtherWakeUps();
+        return passesWithout(Fault.WakeUp.class) && failsWithFurther(Fault.WakeUp.class);
+    }
+
+    @Override
+    public boolean needsFailedSwaps() {
+        return passesWithout(Fault.FailedSwap.class) && failsWithFurther(Fault.FailedSwap.class);
     }
 
     @Override
@@ -79,12 +85,13 @@ public final class RaceReversal implements Races.Reversal {
         return passesWithout(Fault.StaleRead.class);
     }
 
-    /** If a wait is in a loop, its wake-up only shifts the later switches, and a second wake-up shifts them again. */
-    private boolean failsWithFurtherWakeUps() {
+    /** If a wait or a compare-and-set is in a loop, its surprise only shifts the later switches, and a second one shifts them again. */
+    private boolean failsWithFurther(Class<? extends Fault> kind) {
         List<TimedFault> switches = new ArrayList<>(Switches.of(failed.plan()));
         for (TimedFault line : Switches.of(failed.plan())) {
-            if (line.fault() instanceof Fault.WakeUp wakeUp) {
-                switches.add(new TimedFault(0, new Fault.WakeUp(wakeUp.node(), wakeUp.site(), wakeUp.nth() + 1)));
+            if (kind.isInstance(line.fault())) {
+                Switch made = Switches.fromLine(line.fault());
+                switches.add(Switches.toLine(new Switch(made.machine(), made.site(), made.nth() + 1, made.nanos())));
             }
         }
         return variants.failingLike(failed, Switches.withOnly(failed.plan(), switches)) != null;

@@ -27,6 +27,11 @@ class RaceSelectionTest {
         }
 
         @Override
+        public boolean needsFailedSwaps() {
+            return false;
+        }
+
+        @Override
         public boolean needsStaleReads() {
             return false;
         }

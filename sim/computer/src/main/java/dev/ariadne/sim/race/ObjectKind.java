@@ -1,0 +1,46 @@
+package dev.ariadne.sim.race;
+
+import dev.ariadne.sim.agent.KnownClasses;
+import dev.ariadne.sim.hook.classes.ProgramLoaders;
+import dev.ariadne.sim.hook.memory.MemoryHooks;
+
+/** What the model of stale reads knows about the methods and the final fields of an object. */
+enum ObjectKind {
+    /** Both are known. */
+    PLAIN,
+    /** One of the JDK's collections that are not thread-safe. */
+    COLLECTION,
+    /** The methods are known, but the JDK may keep objects of the program behind final fields. */
+    OPAQUE,
+    /** The object keeps its captured values in final fields, which its methods read without a report. */
+    LAMBDA,
+    UNKNOWN;
+
+    private static final ClassValue<ObjectKind> KINDS = new ClassValue<>() {
+        @Override
+        protected ObjectKind computeValue(Class<?> type) {
+            Class<?> shared = type;
+            while (ProgramLoaders.isProgram(shared) && !shared.isArray()) {
+                shared = shared.getSuperclass();
+            }
+            String name = shared.getName().replace('.', '/');
+            if (type.isHidden() && shared != type) {
+                return MemoryHooks.isReferenceToUnknown(type) || shared != Object.class ? UNKNOWN : LAMBDA;
+            } else if (type.isArray() || KnownClasses.hasNoFinalReferences(name)) {
+                return PLAIN;
+            } else if (shared == type && KnownClasses.isCollection(name)) {
+                return COLLECTION;
+            }
+            return KnownClasses.contains(name) ? OPAQUE : UNKNOWN;
+        }
+    };
+
+    static ObjectKind of(Object object) {
+        return KINDS.get(object.getClass());
+    }
+
+    /** Returns whether the reads of the object's final fields are not reported. */
+    boolean hidesFinalFields() {
+        return this != PLAIN && this != COLLECTION;
+    }
+}
