@@ -2,9 +2,22 @@ package dev.ariadne.kvstore.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.Administration.ChangeMember;
+import dev.ariadne.kvstore.command.Administration.ChangeMembers;
+import dev.ariadne.kvstore.command.Operation;
+import dev.ariadne.raft.core.ReadOption;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FreePorts;
+import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.ConfChange.Single;
+import dev.ariadne.raft.membership.ConfChange.Transition;
+import dev.ariadne.raft.membership.Contact;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange.Move;
+import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.sim.junit.OnMachine;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +29,23 @@ import org.junit.jupiter.api.Test;
 @Tag("rotated")
 class KvNodeMembersTest extends KvNodeFixture {
     private static final String NOT_JOINED = "\"joined\":false";
+
+    /** With these settings, a leader without followers keeps its role and appends the next proposal. */
+    private static final RaftNodeConfig WITHOUT_CHECK_QUORUM = new RaftNodeConfig(
+            RAFT.tickNanos(),
+            RAFT.electionTicks(),
+            RAFT.heartbeatTicks(),
+            RAFT.preVote(),
+            /* checkQuorum= */ false,
+            ReadOption.SAFE,
+            RAFT.leaseDriftTicks(),
+            RAFT.forwardProposals(),
+            RAFT.limits(),
+            RAFT.snapshotEveryEntries(),
+            RAFT.snapshotEveryBytes(),
+            RAFT.catchUpEntries(),
+            RAFT.chunkBytes(),
+            RAFT.wal());
 
     private List<Address> four;
 
@@ -152,13 +182,41 @@ class KvNodeMembersTest extends KvNodeFixture {
         nodes.remove(3).close();
         assertThat(ask(1, "POST", "/3", four.get(3).toString())).isEqualTo("204 ");
         start(new KvNodeConfig(3, four.get(3), cluster, false, ANY_PORT, data(3), RAFT, KvNodeConfig.SERVER));
-        // A follower uses the new address only when it knows that the move is committed; see the limit in the manual.
-        String moved = four.get(3).toString();
-        eventually(
-                "node 1 knows the address",
-                () -> ask(1, "GET", "/v1/members", "").contains(moved));
         nodes.remove(2).close();
         assertThat(ask(3, "PUT", "/key", "v")).isEqualTo("204 ");
+    }
+
+    /**
+     * A node cannot tell an uncommitted move from a move whose commit it has missed. This test leaves the move
+     * uncommitted, because that state does not depend on the moment at which the leader stops.
+     */
+    @Test
+    void node_whose_log_ends_with_a_move_is_elected_with_the_vote_of_the_moved_member() throws Exception {
+        raft = WITHOUT_CHECK_QUORUM;
+        startThree();
+        eventually("all incarnations are registered", this::allAreKnown);
+        eventually(
+                "node 1 leads", () -> ask(1, "POST", "/v1/members/1/lead", "").equals("204 "));
+        assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
+        nodes.remove(2).close();
+        nodes.remove(3).close();
+        String moved = four.get(3).toString();
+        // The HTTP API needs a majority to check the request, whereas a client sends it straight to the leader.
+        AddressBook contacts = AddressBook.of(NodeId.of(3), new Contact(moved, 0));
+        ChangeMembers fallback = new ChangeMembers(Transition.AUTO, Single.parseAll("u3"), contacts);
+        try (BlockingKvClient client = BlockingKvClient.connect(nodes.get(1).url())) {
+            Operation move = new ChangeMember(new Move(NodeId.of(3), moved), /* forced= */ true, fallback);
+            assertThat(client.execute(move, Duration.ofSeconds(1))).isInstanceOf(Outcome.Unknown.class);
+        }
+        assertThat(ask(1, "GET", "/v1/members", "")).doesNotContain(moved);
+        nodes.remove(1).close();
+
+        raft = RAFT;
+        start(1);
+        start(new KvNodeConfig(3, four.get(3), cluster, false, ANY_PORT, data(3), RAFT, KvNodeConfig.SERVER));
+        eventually(
+                "the move is committed", () -> ask(1, "GET", "/v1/members", "").contains(moved));
+        assertThat(ask(3, "PUT", "/key", "w")).isEqualTo("204 ");
     }
 
     private boolean allAreKnown() throws Exception {

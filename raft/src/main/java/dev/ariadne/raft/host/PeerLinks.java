@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every member has a link to its address in the address book. If a member's contact changes, all connections with
  * its ID are closed, so that the peer is checked against the new contact. The connections stay open if the change
- * merely adds the incarnation of the peer that is already connected.
+ * merely adds the incarnation of the peer that is already connected. A link that fails can follow a move that the
+ * address book lacks; see {@link TcpTransport#followMoves} and {@link TcpTransport#followPendingMoves}.
  *
  * <p>A <em>guest</em> is a peer that connects to this node but is not in its address book, for example a leader that
  * this node has not heard of yet. This node connects back to the port in the guest's handshake. That link lasts until
@@ -81,6 +82,9 @@ final class PeerLinks {
 
     /** The IDs of the guests, oldest first. Invariant: each has a link and an incoming connection. */
     private final Set<NodeId> guests = new LinkedHashSet<>();
+
+    /** The pending moves whose addresses the links use. Invariant: each of these members has a link and is in {@link #book}. */
+    private final Map<NodeId, Contact> provisional = new TreeMap<>();
 
     private AddressBook book = AddressBook.EMPTY;
     private boolean closed;
@@ -167,6 +171,7 @@ final class PeerLinks {
 
     private void hangUp(NodeId id) {
         guests.remove(id);
+        provisional.remove(id);
         PeerLink link = links.remove(id);
         if (link != null) {
             hangUp(link);
@@ -246,13 +251,38 @@ final class PeerLinks {
                 announced, id -> incoming.containsKey(id) && book.get(id) != null && trouble(id) != null));
     }
 
-    /** Connects to a member at a newer address than that of the address book, until the book changes the member's contact. */
-    synchronized void redirect(NodeId id, Address address) {
+    /**
+     * Connects to a member at a newer address than that of the address book, until the book changes the member's contact.
+     *
+     * @return whether the link has changed
+     */
+    synchronized boolean redirect(NodeId id, Address address) {
         PeerLink link = links.get(id);
-        if (link != null && book.get(id) != null && !link.address().equals(address)) {
-            refusals.accept("node " + id + " has moved from " + link.address() + " to " + address);
-            hangUp(link);
-            dial(id, port, address);
+        if (link == null || book.get(id) == null || link.address().equals(address)) {
+            return false;
+        }
+        refusals.accept("node " + id + " has moved from " + link.address() + " to " + address);
+        provisional.remove(id);
+        hangUp(link);
+        dial(id, port, address);
+        return true;
+    }
+
+    /** Like {@link #redirect}, for a move that may not be committed. {@link #revertProvisionalLinks} can undo it. */
+    synchronized void redirectProvisionally(NodeId id, Contact move) {
+        if (redirect(id, Address.parse(move.address()))) {
+            provisional.put(id, move);
+        }
+    }
+
+    /** Returns each provisional link to the address book, unless the link works and its move is still pending. */
+    synchronized void revertProvisionalLinks(Map<NodeId, Contact> pendingMoves) {
+        for (NodeId id : List.copyOf(provisional.keySet())) {
+            if (trouble(id) != null || !Objects.equals(provisional.get(id), pendingMoves.get(id))) {
+                provisional.remove(id);
+                hangUp(Objects.requireNonNull(links.remove(id)));
+                dial(id, Objects.requireNonNull(book.get(id)));
+            }
         }
     }
 

@@ -252,6 +252,42 @@ public final class TcpTransport implements Outbox, Closeable {
         });
     }
 
+    /**
+     * Connects to each unreachable member at the address of its pending move, if the member responds there. If the
+     * leader fails before this node learns that the move is committed, the next election may need the moved member.
+     * This method blocks.
+     *
+     * <p>A working link keeps its address, because a member may run at its old address until the move is committed,
+     * and the commit may need that member. A link returns to the address book if its move is no longer pending, or if
+     * the new address fails too.
+     *
+     * @param moves the new contacts from the entries that this node has not applied yet
+     */
+    @Internal
+    public void followPendingMoves(long clusterId, Map<NodeId, Contact> moves) {
+        PeerLinks running = links;
+        if (running == null) {
+            return;
+        }
+        running.revertProvisionalLinks(moves);
+        moves.forEach((id, contact) -> {
+            if (running.trouble(id) == null) {
+                return;
+            }
+            try {
+                Identity found = Roster.ask(Address.parse(contact.address()), wire, MOVE_QUERY_MILLIS)
+                        .from();
+                if (found.clusterId() == clusterId
+                        && found.nodeId().equals(id)
+                        && (contact.incarnation() == 0 || contact.incarnation() == found.incarnation())) {
+                    running.redirectProvisionally(id, contact);
+                }
+            } catch (IOException | IllegalArgumentException e) {
+                // The member does not run at the new address yet, and the next call asks again.
+            }
+        });
+    }
+
     /** Returns a one-line reason why a member is unreachable, or null if it is reachable or no attempt was made yet. */
     public @Nullable String trouble(NodeId peer) {
         PeerLinks running = links;

@@ -188,7 +188,8 @@ public final class VoterChanges<T> {
                 : withNewAddress(node.addresses(), change.contacts());
     }
 
-    private static List<NodeId> withNewAddress(AddressBook before, AddressBook after) {
+    /** Returns the members that have different addresses in the two books. */
+    static List<NodeId> withNewAddress(AddressBook before, AddressBook after) {
         if (after.equals(before)) {
             return List.of();
         }

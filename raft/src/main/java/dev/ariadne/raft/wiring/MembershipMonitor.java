@@ -8,6 +8,7 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.Closeable;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -36,8 +37,9 @@ final class MembershipMonitor implements Closeable {
      * A node's current view of the cluster. A leader that has been silent for an election timeout counts as absent.
      *
      * @param membership the latest membership that this node knows, or null
+     * @param pendingMoves the new contacts of the members that move in entries that this node has not applied yet
      */
-    record ClusterView(@Nullable NodeId leader, @Nullable Snapshot membership) {}
+    record ClusterView(@Nullable NodeId leader, @Nullable Snapshot membership, Map<NodeId, Contact> pendingMoves) {}
 
     private final Identity self;
     private final Wire wire;

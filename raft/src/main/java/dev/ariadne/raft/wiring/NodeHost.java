@@ -320,9 +320,12 @@ public final class NodeHost implements Closeable {
             records.write(values);
         }
         ClusterView view = query(now -> new ClusterView(
-                node.isLeaderSilent() ? null : node.leader(), node.applied() == 0 ? joined : membershipOf(node)));
+                node.isLeaderSilent() ? null : node.leader(),
+                node.applied() == 0 ? joined : membershipOf(node),
+                node.pendingMoves()));
         if (view != null && view.membership() != null) {
             transport.followMoves(node.identity().clusterId(), view.membership().index());
+            transport.followPendingMoves(node.identity().clusterId(), view.pendingMoves());
             settings.compareWith(view.leader(), view.membership().addresses());
         }
         return view;

@@ -14,9 +14,11 @@ import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.ConfChange.V2;
 import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RaftNodeMembershipTest {
     private static final NodeId THREE = NodeId.of(3);
     private static final NodeId FOUR = NodeId.of(4);
+    private static final Contact MOVED = new Contact("elsewhere", 0);
     private static final Configuration FOUR_FOR_THREE = Configuration.of(1, 2, 4);
 
     private final NodeCluster cluster = new NodeCluster(3);
@@ -78,6 +81,46 @@ class RaftNodeMembershipTest {
         long term = three.term();
         three.tick(100);
         assertThat(three.term()).isEqualTo(term);
+    }
+
+    // ---- moves
+
+    @Test
+    void move_is_pending_from_its_append_until_it_is_applied_even_after_a_restart() throws IOException {
+        NodeCluster.Replica two = cluster.replica(2);
+        cluster.lost = message -> message.to().equals(one.id);
+        one.change(Transition.AUTO, "u3", AddressBook.of(THREE, MOVED));
+        cluster.settle();
+        assertThat(two.node.pendingMoves()).isEqualTo(Map.of(THREE, MOVED));
+        two.restartAfterPowerFailure();
+        assertThat(two.node.pendingMoves()).isEqualTo(Map.of(THREE, MOVED));
+        cluster.heal();
+        cluster.tick(3);
+        assertThat(two.node.addresses().get(THREE)).isEqualTo(MOVED);
+        assertThat(two.node.pendingMoves()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "30"}) // 30 entries make the new leader send a snapshot
+    void move_is_no_longer_pending_once_another_leader_has_replaced_it(int entries) {
+        cluster.isolate(1);
+        one.change(Transition.AUTO, "u3", AddressBook.of(THREE, MOVED));
+        cluster.elect(2);
+        cluster.propose(2, 1, entries);
+        assertThat(one.node.pendingMoves()).isEqualTo(Map.of(THREE, MOVED));
+        cluster.lost = message -> {
+            assertThat(one.node.pendingMoves()).as("at every step").isIn(Map.of(), Map.of(THREE, MOVED));
+            return false;
+        };
+        cluster.tick(3);
+        assertThat(one.machine.data).hasSize(entries);
+        assertThat(one.node.pendingMoves()).isEmpty();
+    }
+
+    @Test
+    void new_member_is_not_a_pending_move() {
+        one.change(Transition.AUTO, "l4", NodeCluster.contacts(4));
+        assertThat(one.node.pendingMoves()).isEmpty();
     }
 
     // ---- restarts

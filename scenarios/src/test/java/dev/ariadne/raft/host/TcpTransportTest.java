@@ -21,6 +21,7 @@ import dev.ariadne.raft.storage.Identity;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -245,5 +246,86 @@ class TcpTransportTest extends TransportFixture {
             transport.send(heartbeat);
             return received.contains(heartbeat);
         });
+    }
+
+    @Test
+    void pending_move_redirects_only_a_failed_link_and_only_until_it_is_discarded(@TempDir Path other)
+            throws IOException {
+        TcpTransport moved = startPeer(PEER, other);
+        Map<NodeId, Contact> moves = moveTo(moved);
+        try (Socket old = accept(two, transport.port(), HELLO)) {
+            arrives(old, new Heartbeat(ONE, TWO, 5, 0, 0, 0));
+            transport.followPendingMoves(77, moves);
+            assertThat(refusals).as("the old address works").isEmpty();
+        }
+        awaitRedirection(moves);
+
+        transport.followPendingMoves(77, Map.of());
+        assertThatOldAddressIsDialled();
+    }
+
+    @Test
+    void link_returns_to_the_old_address_if_the_address_of_a_pending_move_fails(@TempDir Path other)
+            throws IOException {
+        TcpTransport moved = startPeer(PEER, other);
+        Map<NodeId, Contact> moves = moveTo(moved);
+        awaitRedirection(moves);
+
+        moved.close();
+        eventually("the new address fails", () -> transport.trouble(TWO) != null);
+        transport.followPendingMoves(77, moves);
+        assertThatOldAddressIsDialled();
+    }
+
+    @Test
+    void pending_move_is_not_followed_to_another_node(@TempDir Path others) throws IOException {
+        two.close();
+        eventually("the old address fails", () -> transport.trouble(TWO) != null);
+        for (Identity other :
+                List.of(new Identity(78, TWO, 22), new Identity(77, NodeId.of(3), 22), new Identity(77, TWO, 23))) {
+            transport.followPendingMoves(77, moveTo(startPeer(other, Files.createTempDirectory(others, "peer"))));
+            assertThat(refusals).as("%s", other).isEmpty();
+        }
+    }
+
+    /** Starts a transport that responds to queries and dials no node. */
+    private TcpTransport startPeer(Identity identity, Path data) throws IOException {
+        TcpTransport peer =
+                new TcpTransport(new Address("127.0.0.1", 0), Wire.PLAIN, Map.of(), line -> {}, (reason, bug) -> {});
+        open.push(peer);
+        peer.start(identity, 0, KnownPeers.open(data), new Receiver() {
+            @Override
+            public void receive(Identity from, Message message) {
+                received.add(message);
+            }
+
+            @Override
+            public Snapshot membership() {
+                return MEMBERSHIP;
+            }
+        });
+        return peer;
+    }
+
+    private static Map<NodeId, Contact> moveTo(TcpTransport peer) {
+        return Map.of(TWO, new Contact("127.0.0.1:" + peer.port(), 22));
+    }
+
+    /** Closes the old address of node 2, and waits until a message arrives at the new address. */
+    private void awaitRedirection(Map<NodeId, Contact> moves) throws IOException {
+        two.close();
+        Heartbeat heartbeat = new Heartbeat(ONE, TWO, 6, 0, 0, 0);
+        eventually("node 1 reaches the new address", () -> {
+            transport.followPendingMoves(77, moves);
+            transport.send(heartbeat);
+            return received.contains(heartbeat);
+        });
+    }
+
+    private void assertThatOldAddressIsDialled() {
+        String refused = "node 2 at " + address(two) + " cannot be reached";
+        eventually(
+                "node 1 dials the old address",
+                () -> String.valueOf(transport.trouble(TWO)).startsWith(refused));
     }
 }
