@@ -119,17 +119,15 @@ class KvNodeOperationsTest extends KvNodeFixture {
         startThree();
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         nodes.remove(3).close();
+        // The leader keeps the entries for a follower that has responded within the last election timeout.
+        TimeUnit.NANOSECONDS.sleep(2L * RAFT.electionTicks() * RAFT.tickNanos());
         for (int i = 0; i < 120; i++) {
             assertThat(ask(1, "PUT", "/v1/kv/k", "v" + i)).isEqualTo("204 ");
         }
-        for (int id : new int[] {1, 2}) {
-            // A node compacts its log in the background, and only a write begins the next snapshot.
-            eventually("node " + id + " compacts its log", () -> {
-                assertThat(ask(1, "PUT", "/v1/kv/other", "v")).isEqualTo("204 ");
-                String metrics = ask(id, "GET", "/metrics", "");
-                double kept = value(metrics, "ariadne_raft_last_index") - value(metrics, "ariadne_raft_first_index");
-                return kept < 2 * (RAFT.snapshotEveryEntries() + RAFT.catchUpEntries());
-            });
+        for (int id = 1; id <= 2; id++) {
+            String metrics = ask(id, "GET", "/metrics", "");
+            double kept = value(metrics, "ariadne_raft_last_index") - value(metrics, "ariadne_raft_first_index");
+            assertThat((long) kept).isLessThan(2 * (RAFT.snapshotEveryEntries() + RAFT.catchUpEntries()));
         }
         start(3);
         eventually(
