@@ -389,16 +389,16 @@ final class Initializers {
                     && ofTable != null
                     && ofTable.owner == initializer
                     && (table != state || !state.type.isEnum())
-                    && hasTable(table, registered)) {
+                    && hasTable(table, state.type, registered)) {
                 table.share(ofTable);
                 state.share(copy);
             }
         }
     }
 
-    private boolean hasTable(ClassState state, List<Object> registered) {
+    private boolean hasTable(ClassState state, Class<?> type, List<Object> registered) {
         return Arrays.stream(state.fields.save())
-                .anyMatch(value -> value != null && constants.graphs.reaches(value, registered));
+                .anyMatch(value -> value != null && constants.graphs.reaches(value, type, registered));
     }
 
     /** Returns all classes to their uninitialized state. */

@@ -252,12 +252,17 @@ final class ObjectGraphs {
         }
     }
 
-    /** Returns whether an object refers to one of the targets, directly or through other objects. */
-    boolean reaches(Object start, List<?> targets) {
+    /**
+     * Returns whether an object refers to one of the targets, directly or through other objects.
+     *
+     * @param type a class of all targets. Only its instances are compared with them, because an enum can have a hundred constants and use hundreds of
+     *     classes, as Kafka's {@code ApiMessageType} does.
+     */
+    boolean reaches(Object start, Class<?> type, List<?> targets) {
         ArrayDeque<Object> open = new ArrayDeque<>(List.of(start));
         for (int visited = 0; visited < OBJECTS_MAX && !open.isEmpty(); visited++) {
             for (Object part : partsOf(open.remove())) {
-                if (targets.stream().anyMatch(target -> target == part)) {
+                if (type.isInstance(part) && targets.stream().anyMatch(target -> target == part)) {
                     return true;
                 } else if (part != null && !(part instanceof Long || part instanceof String || part instanceof Enum)) {
                     open.add(part);
