@@ -105,6 +105,7 @@ class KafkaTest {
     }
 
     private static Kafka cluster(Sim sim, int brokers, int replicas) {
+        sim.focusOn("kafka"); // the core of the broker
         Kafka kafka = Kafka.on(sim, "kafka", brokers)
                 .setting("log.flush.interval.messages", Long.MAX_VALUE) // Kafka's default
                 .setting("default.replication.factor", replicas)
