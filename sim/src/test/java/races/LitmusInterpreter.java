@@ -175,7 +175,7 @@ class LitmusInterpreter {
         Variable[] variables = {new Variable(storage), new Variable(storage)};
         // This call initializes the tables of the switches, which would order the threads.
         new Instruction(Operation.WRITE, Mode.PLAIN, new Variable(Storage.ATOMIC), 0).execute();
-        int[] results = new int[program.threads.stream().mapToInt(List::size).sum()];
+        int[] results = new int[program.threads.stream().mapToInt(List::size).sum() + 2];
         List<Thread> threads = new ArrayList<>();
         int index = 0;
         for (List<Step> steps : program.threads) {
@@ -200,6 +200,8 @@ class LitmusInterpreter {
         for (Thread thread : threads) {
             thread.join();
         }
+        results[index] = variables[0].read(Mode.PLAIN);
+        results[index + 1] = variables[1].read(Mode.PLAIN);
         program.outcomes.add(Arrays.toString(results));
     }
 }

@@ -95,7 +95,10 @@ class MemoryModelTest {
                 "VOLATILE_FIELD | WRITE RELEASE x; READ VOLATILE y | WRITE VOLATILE y; READ VOLATILE x | 4",
                 "ATOMIC | WRITE VOLATILE x; READ VOLATILE y | WRITE VOLATILE y; READ VOLATILE x | 3",
                 "FIELD | WRITE PLAIN x; FENCE VOLATILE x; READ PLAIN y | WRITE PLAIN y; FENCE VOLATILE x; READ PLAIN x | 3",
-                "FIELD | WRITE VOLATILE x; WRITE PLAIN y | READ PLAIN y; READ VOLATILE x | 4"
+                "FIELD | WRITE VOLATILE x; WRITE PLAIN y | READ PLAIN y; READ VOLATILE x | 4",
+                "ARRAY | WRITE PLAIN x; WRITE OPAQUE y | READ VOLATILE y; WRITE RELEASE x | 4",
+                "FIELD | WRITE RELEASE x; WRITE PLAIN y | READ PLAIN y; GET_AND_SET VOLATILE x | 4",
+                "ATOMIC | WRITE RELEASE x; READ VOLATILE y | WRITE VOLATILE y; WRITE RELEASE x | 4"
             })
     void classic_program_has_exactly_the_permitted_outcomes(Storage storage, String first, String second, int count) {
         Litmus program = Litmus.of(storage, first, second);

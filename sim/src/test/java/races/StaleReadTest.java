@@ -106,6 +106,8 @@ class StaleReadTest {
         "lazySetBeforeLaterUpdate, lazySet, Use the volatile mode for the release write",
         "lazySetThroughReflection, lazySet, Use the volatile mode for the release write",
         "opaqueFlag, opaqueFlag, Use the release mode for the opaque write",
+        "lostWrite, lostWrite, Use the release mode for the opaque write",
+        "slotsOfOneArray, slotsOfOneArray, Use the acquire mode for the plain read",
         "lazyMap, lazyMap, Make rates volatile",
         "setBehindFlag, setBehindFlag, Make data volatile",
         "volatileOfUnsafeObject, volatileOfUnsafeObject, Make gate volatile"
@@ -114,9 +116,9 @@ class StaleReadTest {
         String report = WEAK.report(test);
 
         assertThat(report.lines().findFirst().orElseThrow())
-                .startsWith("Stale read in localhost")
-                .containsSubsequence(weakLine(mark + " read"), "misses", weakLine(mark + " write"));
-        assertThat(report).contains(remedy).doesNotContain("acquire mode");
+                .startsWith(test.equals("lostWrite") ? "Lost write in localhost" : "Stale read in localhost")
+                .containsSubsequence(weakLine(mark + " read"), "of thread", weakLine(mark + " write"));
+        assertThat(report).contains(remedy).doesNotContain(", and the acquire mode");
     }
 
     @ParameterizedTest

@@ -158,6 +158,35 @@ class WeakOrderings {
     }
 
     @Test
+    void lostWrite() throws Exception {
+        Concurrently.run(
+                () -> {
+                    data = 1; // cause: lostWrite write
+                    hasWork.setOpaque(true);
+                },
+                () -> {
+                    if (hasWork.get()) {
+                        data = 2; // cause: lostWrite read
+                        notices[0] = true;
+                    }
+                });
+        assertThat(notices[0] ? data : 2).isEqualTo(2);
+    }
+
+    /** The second read does not depend on the reference that the first one returns. */
+    @Test
+    void slotsOfOneArray() throws Exception {
+        VarHandle slot = MethodHandles.arrayElementVarHandle(String[].class);
+        String[] slots = new String[2];
+        Concurrently.run(
+                () -> {
+                    slot.setVolatile(slots, 0, "first"); // cause: slotsOfOneArray write
+                    slot.setVolatile(slots, 1, "second");
+                },
+                () -> assertThat(slots[1] == null ? "" : slots[0]).isNotNull()); // cause: slotsOfOneArray read
+    }
+
+    @Test
     void weakCompareAndSet() throws Exception {
         Concurrently.run(() -> notices[0] = hasWork.weakCompareAndSetVolatile(false, true), () -> {}); // cause: weak
         assertNoticed();

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.litmus;
 
 import com.google.common.collect.Collections2;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.litmus.Litmus.Mode;
 import dev.ariadne.sim.litmus.Litmus.Operation;
@@ -48,8 +49,8 @@ public final class AxiomaticModel {
         for (List<Integer> sources : Lists.cartesianProduct(
                 model.all().mapToObj(model::possibleSources).toList())) {
             model.sources = sources;
-            if (sources.stream().allMatch(source -> source == INITIAL || model.writes(source)) && model.hasOrder()) {
-                outcomes.add(Lists.transform(sources, source -> source + 1).toString());
+            if (sources.stream().allMatch(source -> source == INITIAL || model.writes(source))) {
+                model.addOutcomes(outcomes);
             }
         }
         return outcomes;
@@ -70,17 +71,20 @@ public final class AxiomaticModel {
                 .toList();
     }
 
-    private boolean hasOrder() {
+    private void addOutcomes(Set<String> outcomes) {
         for (List<Integer> ofX : ordersOf(0)) {
             for (List<Integer> ofY : ordersOf(1)) {
                 order = new ArrayList<>(ofX);
                 order.addAll(ofY);
-                if (isConsistent()) {
-                    return true;
+                List<Integer> results = new ArrayList<>(sources);
+                results.add(Iterables.getLast(ofX, INITIAL));
+                results.add(Iterables.getLast(ofY, INITIAL));
+                String outcome = Lists.transform(results, write -> write + 1).toString();
+                if (!outcomes.contains(outcome) && isConsistent()) {
+                    outcomes.add(outcome);
                 }
             }
         }
-        return false;
     }
 
     private Iterable<List<Integer>> ordersOf(int variable) {

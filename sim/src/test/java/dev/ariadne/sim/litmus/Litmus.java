@@ -17,7 +17,7 @@ public final class Litmus {
     public final Storage storage;
     public final List<List<Step>> threads;
 
-    /** Each outcome lists the results of all steps. The result of a step that reads nothing is 0. */
+    /** Each outcome lists the results of all steps, and then the final values. The result of a step that reads nothing is 0. */
     public final Set<String> outcomes = new ConcurrentSkipListSet<>();
 
     /** The way in which the program keeps its variables. */

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.race;
 
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.memory.Handles;
 import dev.ariadne.sim.hook.memory.MemoryAccess;
 import dev.ariadne.sim.hook.memory.MemoryAccess.Mode;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The access that one thread is making. The program executes the instruction itself, so that its exceptions stay the same. For a stale read, the
- * variable holds the old value until the instruction ends.
+ * variable holds the old value until the instruction ends. A lost write is undone in the same way.
  */
 final class Instruction {
     /** The key under which the program's writes to an atomic reach the JDK's own accesses to it, as in {@code updateAndGet}. */
@@ -65,29 +64,49 @@ final class Instruction {
             loops.reset();
         }
         if (Handles.isAtomic(variable.base)) {
-            view.clock.acquire(variable.base, RaceHooks.ANY);
+            view.acquireAtomic(variable.base);
         }
-        if (operation != Operation.WRITE && view.mustExamine(memory.histories.latest)) {
+        if (view.mustExamine(memory.histories.latest)) {
             WriteHistory history = memory.histories.of(variable);
             if (view.mustExamine(history.latest)) {
-                read(variable, history);
+                examine(variable, history);
             }
         }
     }
 
-    private void read(MemoryCell variable, WriteHistory history) {
-        Write seen = history.find(variable);
+    private void examine(MemoryCell variable, WriteHistory history) {
+        Write latest = history.find(variable);
         // Code without reports may have changed the variable since then.
-        if (operation == Operation.READ && seen != null && variable.holds(seen.stored)) {
-            Write oldest = view.oldestToMiss(seen, access.mode());
-            if (oldest != null && !variable.holds(oldest.overwritten) && misses(oldest, access)) {
-                isStale = true;
-                valueBefore = variable.get();
-                variable.set(oldest.overwritten);
-                seen = oldest.earlier();
-            }
+        boolean isCurrent = latest == null || variable.holds(latest.stored);
+        Write missed = latest == null || !isCurrent ? null : choose(variable, latest);
+        Write seen = missed == null ? latest : missed.earlier();
+        if (missed != null) {
+            isStale = true;
+            valueBefore = variable.get();
+            variable.set(missed.overwritten);
         }
-        view.read(history, seen, access, variable.isReference());
+        if (operation != Operation.WRITE) {
+            view.read(variable, history, seen, access);
+            if (access.mode() != Mode.PLAIN) {
+                view.readAfter(!isCurrent ? memory.writes : seen == null ? history.forgottenNumber : seen.number);
+            }
+        } else if (seen != null && access.mode() != Mode.VOLATILE) {
+            view.overwrites(seen, access);
+        }
+    }
+
+    /** Returns the write before which the instruction takes effect, or null if it takes effect now. */
+    private @Nullable Write choose(MemoryCell variable, Write latest) {
+        if (operation == Operation.READ) {
+            Write oldest = view.oldestToMiss(latest, access.mode());
+            return oldest != null && !variable.holds(oldest.overwritten) && misses(oldest, access) ? oldest : null;
+        }
+        // A pass has only one weak outcome, and that of a weak compare-and-set is its failure.
+        boolean isLost = operation != Operation.WEAK_COMPARE_AND_SET
+                && initializers == 0
+                && view.mayBeOverwrittenBy(latest, access.mode())
+                && owner.choosesToMiss(describe(latest, access, StaleRead.Kind.LOST_WRITE));
+        return isLost ? latest : null;
     }
 
     /** The schedule chooses the first miss. The thread then keeps the old value, as if a compiler had moved the read out of a loop. */
@@ -102,8 +121,15 @@ final class Instruction {
     }
 
     private StaleRead describe(Write write, StaleRead.Access read) {
-        boolean isOfCollection = write.cell.position == MemoryCell.WHOLE;
-        return new StaleRead(read, write.stamp.thread().name, write.access, view.signalAfter(write), isOfCollection);
+        return describe(
+                write,
+                read,
+                write.cell.position == MemoryCell.WHOLE ? StaleRead.Kind.COLLECTION : StaleRead.Kind.VARIABLE);
+    }
+
+    private StaleRead describe(Write write, StaleRead.Access read, StaleRead.Kind kind) {
+        StaleRead.Access overtaken = read.mode() == Mode.PLAIN ? null : view.overtakenAfter(write);
+        return new StaleRead(kind, read, write.stamp.thread().name, write.access, view.signalAfter(write), overtaken);
     }
 
     /**
@@ -120,13 +146,15 @@ final class Instruction {
                 succeeded && operation == Operation.WEAK_COMPARE_AND_SET && owner.choosesToFail(access.site());
         if (isStale || failsSpuriously) {
             variable.set(valueBefore);
-        } else if (succeeded && operation != Operation.READ) {
+        }
+        if (succeeded && !failsSpuriously && operation != Operation.READ) {
             record(variable);
         }
         if (access.mode() == Mode.VOLATILE && operation != Operation.READ) {
             view.flush();
         }
-        if (access.mode() != Mode.PLAIN) {
+        // A later read can overtake a read or a write that is not volatile.
+        if (operation == Operation.WRITE ? access.mode() == Mode.VOLATILE : operation != Operation.READ) {
             view.synchronize();
         }
         close();
@@ -143,6 +171,7 @@ final class Instruction {
         Write write = view.write(variable, access, releases, /* mayBeMissed= */ initializers == 0);
         write.overwritten = valueBefore;
         write.stored = stored;
+        write.isBlind = operation == Operation.WRITE && !isStale;
         if (Handles.isAtomic(variable.base)) {
             view.clock.release(variable.base, OF_PROGRAM);
         } else if (freezes) {

@@ -22,6 +22,9 @@ public final class Memory {
     /** A thread that synchronizes sees the writes up to this number, because unknown code has run after them. */
     int beforeUnknownCode;
 
+    /** The number of the latest write before the JDK itself has changed an atomic. */
+    int beforeUpdateOfAtomic;
+
     /** The writes that only a plain read may miss. */
     VectorClock flushed = VectorClock.ZERO;
 

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.race;
 
-import dev.ariadne.sim.agent.KnownClasses;
+import dev.ariadne.sim.agent.KnownCode;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import dev.ariadne.sim.hook.memory.MemoryHooks;
 
@@ -26,12 +26,12 @@ enum ObjectKind {
             String name = shared.getName().replace('.', '/');
             if (type.isHidden() && shared != type) {
                 return MemoryHooks.isReferenceToUnknown(type) || shared != Object.class ? UNKNOWN : LAMBDA;
-            } else if (type.isArray() || KnownClasses.hasNoFinalReferences(name)) {
+            } else if (type.isArray() || KnownCode.hasNoFinalReferences(name)) {
                 return PLAIN;
-            } else if (shared == type && KnownClasses.isCollection(name)) {
+            } else if (shared == type && KnownCode.isCollection(name)) {
                 return COLLECTION;
             }
-            return KnownClasses.contains(name) ? OPAQUE : UNKNOWN;
+            return KnownCode.contains(name) ? OPAQUE : UNKNOWN;
         }
     };
 

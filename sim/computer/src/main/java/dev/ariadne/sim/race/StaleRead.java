@@ -9,15 +9,29 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read that may return the value from before another thread's write.
+ * An access that may take effect before an earlier write of another thread.
  *
  * @param writer the name of that thread
  * @param signal null unless the reader has seen a later write of that thread
- * @param isOfCollection whether both accesses are calls of one of the JDK's collections
+ * @param overtaken null unless the read precedes this write of its own thread
  */
 public record StaleRead(
-        Access read, String writer, Access write, @Nullable Signal signal, boolean isOfCollection) {
+        Kind kind,
+        Access read,
+        String writer,
+        Access write,
+        @Nullable Signal signal,
+        @Nullable Access overtaken) {
     private static final String ELEMENT = "an array element";
+
+    /** The kinds of accesses. */
+    public enum Kind {
+        VARIABLE,
+        /** Both accesses are calls of one of the JDK's collections. */
+        COLLECTION,
+        /** The access is a write or an update, which the other write then replaces. */
+        LOST_WRITE,
+    }
 
     /** @param array the name of the array whose element is accessed, or an empty string */
     public record Access(CodeSite site, Mode mode, String array) {
@@ -50,21 +64,32 @@ public record StaleRead(
 
     /** Describes both accesses, as in "reads count at A.java:7, and misses the write of thread "main" at A.java:3". */
     public String describe(String place) {
-        return (read.isCall() ? read.site.action() : "reads " + read.variable()) + " at " + place + ", and misses the "
-                + (isOfCollection ? "writes" : "write") + " of thread \"" + writer + "\" "
-                + (isOfCollection ? "that begin at " : "at ") + write.line();
+        String action =
+                read.isCall() ? read.site.action() : (kind == Kind.LOST_WRITE ? "writes " : "reads ") + read.variable();
+        String thread = " of thread \"" + writer + "\" ";
+        return action + " at " + place
+                + switch (kind) {
+                    case VARIABLE -> ", and misses the write" + thread + "at " + write.line();
+                    case COLLECTION -> ", and misses the writes" + thread + "that begin at " + write.line();
+                    case LOST_WRITE ->
+                        ", but the earlier write" + thread + "at " + write.line() + " takes effect after it";
+                };
     }
 
     /** Returns the weakest change that orders the write before the read. */
     public String remedy() {
         if (signal != null) {
-            boolean mayBeFinal = !isOfCollection
+            boolean mayBeFinal = kind == Kind.VARIABLE
                     && write.mode == Mode.PLAIN
                     && write.site.name().endsWith(CodeSite.WRITE)
                     && !signal.write.site.frame().getMethodName().equals("<init>");
             return "The thread had seen the later write at " + signal.write.line() + ". " + remedyOf(signal)
                     + (mayBeFinal ? " If " + write.variable() + " never changes, it is enough to make it final." : "");
-        } else if (isOfCollection) {
+        } else if (overtaken != null) {
+            return "A read can overtake an earlier write of its thread unless both are volatile. Use the volatile mode for "
+                    + accesses(/* withWrite= */ true, overtaken, read.mode != Mode.VOLATILE, read)
+                    + ", or put VarHandle.fullFence() between that write and the read.";
+        } else if (kind == Kind.COLLECTION) {
             return "Hold the same lock for both calls, or use a concurrent collection.";
         } else if (read.isCall() || write.isCall()) {
             return "A read can overtake an earlier write of its thread unless both are volatile. Use the volatile mode for "

@@ -67,6 +67,12 @@ final class ThreadClock {
         return new Stamp(this, clock.timeOf(slot) + 1);
     }
 
+    /** Returns the accesses of other threads that precede this thread. */
+    VectorClock past() {
+        catchUp();
+        return clock;
+    }
+
     boolean isAfter(Stamp earlier) {
         catchUp();
         return earlier.thread == this || earlier.isIn(clock);

@@ -136,6 +136,8 @@ public final class ThreadMemory implements MemoryHooks.Listener {
         }
         if (target != null && key >= RaceHooks.ANY && Handles.isAtomic(target)) {
             view.clock.acquire(target, Instruction.OF_PROGRAM);
+            memory.beforeUpdateOfAtomic =
+                    event == RaceHooks.Event.RELEASE ? memory.writes : memory.beforeUpdateOfAtomic;
         }
         view.clock.on(event, target, key);
         view.synchronize();
@@ -290,7 +292,7 @@ public final class ThreadMemory implements MemoryHooks.Listener {
             MemoryCell whole = MemoryCell.ofWhole(target);
             WriteHistory history = memory.histories.of(whole);
             if (view.mustExamine(history.latest)) {
-                view.acquire(history, history.find(whole), /* atOnce= */ true);
+                view.acquire(history, history.find(whole));
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.race;
 
-import dev.ariadne.sim.agent.KnownClasses;
+import dev.ariadne.sim.agent.KnownCode;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
@@ -62,7 +62,7 @@ final class UnknownCalls {
     /** Returns whether unknown code lies between two of the program's frames. */
     private static boolean isInCallback() {
         List<Boolean> areOfProgram = WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
-                .filter(type -> !KnownClasses.contains(type.getName().replace('.', '/')))
+                .filter(type -> !KnownCode.contains(type.getName().replace('.', '/')))
                 .map(ProgramLoaders::isProgram)
                 .dropWhile(isOfProgram -> !isOfProgram)
                 .toList());

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.race;
 
+import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.memory.MemoryAccess.Mode;
 import dev.ariadne.sim.hook.memory.MemoryCell;
+import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /** Knows which writes one thread must see. The note of this package has the rules. */
@@ -26,7 +28,7 @@ final class View {
     /** The floor of the writers whose references this thread has read. Their unknown code may have set final fields, as reflection does. */
     private int floorOfFinalFields;
 
-    /** The number of the latest write before the thread's latest synchronization action. */
+    /** The thread's synchronization so far has taken effect after the write with this number. A read need not follow any later write. */
     private int synchronizedAfter;
 
     private long pollNanos;
@@ -47,6 +49,12 @@ final class View {
     /** The latest write that the thread has seen in a race. */
     private @Nullable Signal signal;
 
+    /** The thread's latest write that has replaced a racing write, and is not volatile. */
+    private @Nullable Overwrite overwrite;
+
+    /** Null unless the thread has acquired a write only because it has read a reference. */
+    private @Nullable Holder holder;
+
     /** The writes of a thread up to an instruction that shows them to other threads. A hold before that instruction lets a read miss them. */
     static final class Span {
         boolean hasWrite;
@@ -57,6 +65,11 @@ final class View {
     }
 
     private record Signal(ThreadClock writer, int number, StaleRead.Signal accesses) {}
+
+    private record Overwrite(int number, StaleRead.Access access) {}
+
+    /** The object from which the thread has read that reference. Its own variables do not depend on the reference, so the earlier clock applies to them. */
+    private record Holder(WeakReference<Object> object, VectorClock before) {}
 
     View(Memory memory, ThreadEvents.Identity thread) {
         this.memory = memory;
@@ -70,6 +83,7 @@ final class View {
             barriers = memory.clocks.barriers;
             fenced = VectorClock.ZERO;
             unacquired = VectorClock.ZERO;
+            holder = null;
         }
     }
 
@@ -84,6 +98,12 @@ final class View {
     void synchronize() {
         poll();
         synchronizedAfter = memory.writes;
+        holder = null;
+    }
+
+    /** Must be called for a read that is not plain, with the number of the write that it returns. */
+    void readAfter(int number) {
+        synchronizedAfter = Math.max(synchronizedAfter, number);
     }
 
     void follow(@Nullable View other) {
@@ -91,6 +111,7 @@ final class View {
         boolean isOfRun = other != null && other.memory == memory;
         floor = Math.max(floor, other != null && isOfRun ? other.floor : memory.writes);
         synchronizedAfter = memory.writes;
+        holder = null;
     }
 
     /** Unknown code may have read or written any variable, and may have synchronized with any thread. */
@@ -188,23 +209,35 @@ final class View {
     @Nullable
     Write oldestToMiss(@Nullable Write latest, Mode mode) {
         Write oldest = null;
-        for (Write write = latest; write != null && mayMiss(write, mode); write = write.earlier()) {
+        for (Write write = latest; write != null && mayMiss(write, mode, mayPrecede(write)); write = write.earlier()) {
             oldest = write;
         }
         return oldest;
     }
 
-    /** Returns whether a read may miss a write. If only the writer's later instructions prevent that, this method suggests a hold before them. */
-    private boolean mayMiss(Write write, Mode mode) {
+    /** Returns whether a write of this thread may take effect before another one. That differs from an earlier turn only after a signal. */
+    boolean mayBeOverwrittenBy(Write write, Mode mode) {
+        return write.isBlind && signalAfter(write) != null && mayMiss(write, mode, /* mayPrecede= */ false);
+    }
+
+    /** Must be called before a write that is not volatile replaces the given one. */
+    void overwrites(Write write, StaleRead.Access access) {
+        if (write.number > synchronizedAfter && !knows(write)) {
+            overwrite = new Overwrite(memory.writes, access);
+        }
+    }
+
+    /** If only the writer's later instructions prevent the miss, this method suggests a hold before them. */
+    private boolean mayMiss(Write write, Mode mode, boolean mayPrecede) {
         Span span = write.span;
         if (span == null
                 || write.number <= Math.max(ownFloor, memory.shownUpTo)
                 || write.nanos <= pollNanos - VISIBLE_AFTER_NANOS
                 || write.stamp.thread().process != clock.process
-                || write.isKnownTo(clock)
+                || knows(write)
                 || write.isIn(memory.shown)) {
             return false;
-        } else if (write.number > floor && (mode == Mode.PLAIN || !isFlushed(write) || mayPrecede(write))) {
+        } else if (write.number > floor && (mode == Mode.PLAIN || mayPrecede || !isFlushed(write))) {
             return true;
         } else if (span.suggestHold != null) {
             span.suggestHold.run();
@@ -213,16 +246,22 @@ final class View {
         return false;
     }
 
+    private boolean knows(Write write) {
+        catchUp();
+        return write.isOwnOrSeenBy(clock)
+                || write.isIn(holder != null && holder.object.get() == write.cell.base ? holder.before : clock.past());
+    }
+
     private boolean isFlushed(Write write) {
         return write.isFlushed || write.isIn(memory.flushed);
     }
 
     /**
-     * The read can take effect before a write if its thread has not synchronized since that write. That differs from an earlier read only if a plain
-     * read has seen a later write.
+     * A read can take effect before a write if its thread has not synchronized since that write. That differs from an earlier turn only if the thread
+     * has meanwhile seen or replaced a later write.
      */
     private boolean mayPrecede(Write write) {
-        return write.number > synchronizedAfter && signalAfter(write) != null;
+        return write.number > synchronizedAfter && (signalAfter(write) != null || overtakenAfter(write) != null);
     }
 
     /** Returns the accesses through which this thread has seen a later write of the same writer. */
@@ -232,11 +271,31 @@ final class View {
                 : null;
     }
 
-    /** @param seen null if the read returns a value that the history has forgotten */
-    void read(WriteHistory history, @Nullable Write seen, StaleRead.Access access, boolean isReference) {
-        // Each access through a reference depends on the read of that reference, and no processor reverses that order.
-        boolean acquires = isReference || access.mode().acquires() || (seen != null && seen.span == null);
-        acquire(history, seen, acquires);
+    /** Returns this thread's write that a read must overtake to precede the given write. */
+    StaleRead.@Nullable Access overtakenAfter(Write write) {
+        return overwrite != null && overwrite.number >= write.number && write.number > synchronizedAfter
+                ? overwrite.access
+                : null;
+    }
+
+    /** @param seen null if the read returns a value that the history does not have */
+    void read(MemoryCell cell, WriteHistory history, @Nullable Write seen, StaleRead.Access access) {
+        boolean isNew = seen != null && !knows(seen);
+        if (access.mode().acquires() || (seen != null && seen.span == null)) {
+            acquire(history, seen);
+        } else if (cell.isReference()) {
+            // Each access through a reference depends on the read of that reference, and no processor reverses that
+            // order.
+            VectorClock before = clock.past();
+            VectorClock released = releasedBy(history, seen, /* raisesFloor= */ true);
+            clock.follow(released);
+            holder = holder == null && clock.past().sum != before.sum
+                    ? new Holder(new WeakReference<>(cell.base), before)
+                    : holder;
+        } else {
+            VectorClock released = releasedBy(history, seen, /* raisesFloor= */ false);
+            unacquired = unacquired.join(released);
+        }
         if (seen == null || seen.stamp.thread() == clock) {
             return;
         }
@@ -244,7 +303,7 @@ final class View {
             seen.isFlushed = true;
             memory.flushed = memory.flushed.join(seen.released);
         }
-        if (!seen.isKnownTo(clock)) {
+        if (isNew) {
             seen.addReader(clock.stamp());
             if (signal == null || signal.writer != seen.stamp.thread() || signal.number < seen.number) {
                 signal = new Signal(seen.stamp.thread(), seen.number, new StaleRead.Signal(seen.access, access));
@@ -252,8 +311,15 @@ final class View {
         }
     }
 
-    /** Acquires a write and all earlier writes of its variable, at once or at the next acquire fence. */
-    void acquire(WriteHistory history, @Nullable Write latest, boolean atOnce) {
+    /** Acquires a write and all earlier writes of its variable. */
+    void acquire(WriteHistory history, @Nullable Write latest) {
+        VectorClock released = releasedBy(history, latest, /* raisesFloor= */ true);
+        clock.follow(released);
+        holder = holder == null ? null : new Holder(holder.object, holder.before.join(released));
+        readAfter(latest == null ? history.forgottenNumber : latest.number);
+    }
+
+    private VectorClock releasedBy(WriteHistory history, @Nullable Write latest, boolean raisesFloor) {
         catchUp();
         VectorClock past = history.forgotten;
         int upTo = history.forgottenUpTo;
@@ -262,11 +328,14 @@ final class View {
             upTo = Math.max(upTo, write.releasedUpTo);
             floorOfFinalFields = Math.max(floorOfFinalFields, write.floorOfFinalFields);
         }
-        if (atOnce) {
-            clock.follow(past);
-            floor = Math.max(floor, upTo);
-        } else {
-            unacquired = unacquired.join(past);
-        }
+        floor = raisesFloor ? Math.max(floor, upTo) : floor;
+        return past;
+    }
+
+    /** Acquires the JDK's own writes to an atomic. They have no history, so the access follows all of them. */
+    void acquireAtomic(Object atomic) {
+        clock.acquire(atomic, RaceHooks.ANY);
+        readAfter(memory.beforeUpdateOfAtomic);
+        holder = null;
     }
 }

@@ -34,6 +34,9 @@ final class Write {
     /** Null if the write is part of a static initializer. No read may miss such a write. */
     View.@Nullable Span span;
 
+    /** Whether the write has not read its variable, so that a write of another thread can take effect before it. */
+    boolean isBlind;
+
     /** Whether a volatile read of another thread has seen this write. */
     boolean isFlushed;
 
@@ -70,10 +73,10 @@ final class Write {
         return isIncluded;
     }
 
-    boolean isKnownTo(ThreadClock thread) {
-        boolean isKnown = thread.isAfter(stamp);
+    boolean isOwnOrSeenBy(ThreadClock thread) {
+        boolean isKnown = stamp.thread() == thread;
         for (int i = 0; i < seenBy.size() && !isKnown; i++) {
-            isKnown = thread.isAfter(seenBy.get(i));
+            isKnown = seenBy.get(i).thread() == thread;
         }
         return isKnown;
     }

@@ -15,6 +15,9 @@ final class WriteHistory {
 
     int forgottenUpTo;
 
+    /** The number of the latest forgotten write. */
+    int forgottenNumber;
+
     private @Nullable Write newest;
     private int size;
 
@@ -63,6 +66,7 @@ final class WriteHistory {
             last = last.previous;
         }
         for (Write old = last.previous; old != null; old = old.previous) {
+            forgottenNumber = Math.max(forgottenNumber, old.number);
             forgotten = forgotten.join(old.released);
             forgottenUpTo = Math.max(forgottenUpTo, old.floorOfFinalFields);
         }

@@ -38,16 +38,24 @@
  *
  * <p>Observed code reports each access with its mode to {@link dev.ariadne.sim.hook.memory.MemoryHooks}, in libraries too. As in Jumble (Flanagan and
  * Freund, PLDI 2010), each variable keeps its latest writes, and a read may miss those that do not happen before it. The schedule chooses such a read,
- * which then returns the oldest permitted value. A read never sees a write from its future, and an atomic update always sees the latest write.
+ * which then returns the oldest permitted value. A read never sees a write from its future.
  *
- * <p><b>Unknown code synchronizes.</b> {@link dev.ariadne.sim.agent.KnownClasses} lists the code of the JDK whose effects are reported. A thread that
+ * <p><b>Unknown code synchronizes.</b> {@link dev.ariadne.sim.agent.KnownCode} lists the code of the JDK whose effects are reported. A thread that
  * runs any other code sees all earlier writes, and so does each thread that synchronizes afterwards. That covers reflection, native code, views of
  * bytes, and the unreported writes of the thread itself. An omission from the list can therefore only hide a bug.
  *
  * <p><b>Modes.</b> A write in the release mode, or after a release fence, shows its thread's past to a read in the acquire mode, or before an acquire
  * fence. A volatile write, a volatile update or a full fence also <em>flushes</em> that past, and only a plain read may miss a flushed write. The
- * volatile accesses thus take effect in the order of the run. As the one exception, a read may take effect before the writes since its thread last
- * synchronized, which lets it miss a volatile write in the constructor of an unsafely published object.
+ * volatile accesses thus take effect in the order of the run.
+ *
+ * <p><b>Earlier effects.</b> Two rules let an access take effect before its turn. Each applies only if the thread has seen or replaced a later write in
+ * a race, because a different schedule would otherwise have the same outcome.
+ *
+ * <ul>
+ *   <li>A read may precede all writes since its thread last synchronized. It can thus miss a volatile write in the constructor of an unsafely published
+ *       object.
+ *   <li>A write or an update may precede a write that it could miss. The variable then keeps the value of that other write.
+ * </ul>
  *
  * <p><b>Collections.</b> The JDK reports no plain accesses, so its collections have only two writes: the constructor, and the call that adds the first
  * element. A query that misses them sees the old fields of the collection.
@@ -58,7 +66,8 @@
  *   <li>A thread that waits or synchronizes in any way sees all writes except the very recent ones. Until then, a plain read keeps its old value, as
  *       if a compiler had moved it out of a loop.
  *   <li>Once a thread has seen a write, neither that thread nor a thread that follows it returns to an older value.
- *   <li>Every read of a reference acquires, because the accesses through that reference depend on it.
+ *   <li>Every read of a reference acquires, because the accesses through that reference depend on it. The other variables of the object that
+ *       holds the reference are exempt.
  *   <li>Storing an object of the JDK releases, because the object may have final fields.
  *   <li>A volatile compare-and-set flushes even if it fails.
  * </ul>

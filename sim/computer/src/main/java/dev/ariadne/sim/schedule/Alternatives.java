@@ -215,7 +215,10 @@ public final class Alternatives {
         }
         Multiset<Long> repetitions = LinkedHashMultiset.create();
         for (Event event : events) {
-            boolean isShared = event.runnable != 0 && event.target != null && event.target.isShared();
+            // A monitor or a volatile field is meant to be shared, even if no other thread has used it in this run.
+            boolean isShared = event.runnable != 0
+                    && event.target != null
+                    && (event.target.isShared() || !event.site.code.isAccess());
             if (event.promise != Promise.NONE || isShared) {
                 Kind kind = kindOf(event);
                 all.add(new Alternative(

@@ -114,8 +114,8 @@ public record Activity(
         HOLD(Category.THREAD, "is held before it"),
         /** A wait returns without a notification. */
         SPURIOUS_WAKE_UP(Category.THREAD, "wakes up spuriously when it"),
-        /** A read returns an older value. A {@code MissedWrite} names the write. */
-        STALE_READ(Category.THREAD, "gets an old value when it"),
+        /** An access takes effect before an earlier write, which a {@code MissedWrite} names. */
+        STALE_READ(Category.THREAD, "misses an earlier write when it"),
         /** A weak compare-and-set fails, although its variable has the expected value. */
         FAILED_SWAP(Category.THREAD, "gets a spurious failure when it"),
         /** A file operation has taken at least {@link #LONG_WAIT_NANOS}. The position is its duration. */

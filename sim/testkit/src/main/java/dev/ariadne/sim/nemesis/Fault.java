@@ -495,7 +495,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Lets the read at the machine's {@code nth} pass through a code site return the oldest value that the memory model permits. */
+    /** Lets the read at the machine's {@code nth} pass through a code site return the oldest value that the memory model permits. A write there takes effect before the previous one. */
     record StaleRead(int node, String site, long nth) implements Fault {
         public StaleRead {
             checkSite(node, site, nth);

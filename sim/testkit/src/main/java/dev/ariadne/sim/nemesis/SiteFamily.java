@@ -38,7 +38,7 @@ final class SiteFamily implements FaultFamily {
         } else if (fault instanceof Fault.WakeUp f) {
             return "a thread of " + names.apply(f.node()) + " wakes up spuriously at " + site(f.site(), f.nth());
         } else if (fault instanceof Fault.StaleRead f) {
-            return "a thread of " + names.apply(f.node()) + " reads an old value at " + site(f.site(), f.nth());
+            return "a thread of " + names.apply(f.node()) + " misses an earlier write at " + site(f.site(), f.nth());
         } else if (fault instanceof Fault.FailedSwap f) {
             return "a weak compare-and-set of " + names.apply(f.node()) + " fails at " + site(f.site(), f.nth());
         }

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.CodeSite;
-import dev.ariadne.sim.agent.KnownClasses;
+import dev.ariadne.sim.agent.KnownCode;
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.hook.memory.MemoryAccess;
 import dev.ariadne.sim.hook.memory.MemoryAccess.Mode;
@@ -167,7 +167,7 @@ final class MemoryReports {
         } else if (type.startsWith("[") || (shared != null && passesArray(name, arguments))) {
             hook("passesArray", "()V");
         }
-        if (name.equals("<init>") && KnownClasses.isCollection(type)) {
+        if (name.equals("<init>") && KnownCode.isCollection(type)) {
             operands.save(arguments);
             out.visitInsn(Opcodes.DUP);
             operands.restore(arguments);
@@ -177,7 +177,7 @@ final class MemoryReports {
         } else if (isKnown(opcode == Opcodes.INVOKEINTERFACE, isVirtual, type, name, descriptor)) {
             instruction.run();
         } else if (isVirtual
-                && (shared == null ? opcode == Opcodes.INVOKEINTERFACE : !KnownClasses.isUnknown(shared, name))) {
+                && (shared == null ? opcode == Opcodes.INVOKEINTERFACE : !KnownCode.isUnknown(shared, name))) {
             virtualCall(name, arguments, instruction);
         } else {
             hook("callsUnknown", "()I");
@@ -197,8 +197,8 @@ final class MemoryReports {
                     && !hierarchy.isUnresolved(type, name + descriptor)
                     && !hierarchy.isNative(type, name + descriptor);
         }
-        return KnownClasses.isAlwaysKnown(shared, name)
-                || (!isVirtual && KnownClasses.contains(shared) && !KnownClasses.isUnknown(shared, name));
+        return KnownCode.isAlwaysKnown(shared, name)
+                || (!isVirtual && KnownCode.contains(shared) && !KnownCode.isUnknown(shared, name));
     }
 
     private void virtualCall(String name, Type[] arguments, Runnable instruction) {

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.HookClasses;
-import dev.ariadne.sim.agent.KnownClasses;
+import dev.ariadne.sim.agent.KnownCode;
 import dev.ariadne.sim.hook.RaceHooks;
 import java.util.Arrays;
 import org.objectweb.asm.MethodVisitor;
@@ -63,7 +63,7 @@ class SynchronizationReports extends MethodVisitor {
         this.hierarchy = hierarchy;
         operands = new Operands(next, locals, method);
         isOfProgram = hierarchy.isOfProgram(owner);
-        isUnknown = !isOfProgram && !KnownClasses.contains(owner);
+        isUnknown = !isOfProgram && !KnownCode.contains(owner);
         isWorkQueue = owner.equals(WORK_QUEUE);
     }
 

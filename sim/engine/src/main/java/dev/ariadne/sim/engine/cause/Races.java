@@ -220,13 +220,15 @@ public final class Races {
                 .findFirst()
                 .orElseThrow()
                 .read();
+        boolean isWrite = read.kind() == StaleRead.Kind.LOST_WRITE;
         return ofWeakOutcome(
                         main,
-                        "Stale read in " + run.name(main.machine()) + ": " + thread(main) + " "
-                                + read.describe(place(main)) + ".",
-                        "The Java memory model permits this, because nothing orders the write before the read.",
+                        (isWrite ? "Lost write in " : "Stale read in ") + run.name(main.machine()) + ": " + thread(main)
+                                + " " + read.describe(place(main)) + ".",
+                        "The Java memory model permits this, because nothing orders the "
+                                + (isWrite ? "two writes." : "write before the read."),
                         read.remedy())
-                .confirmedBy("every read returns the latest value");
+                .confirmedBy(isWrite ? "the writes take effect in their order" : "every read returns the latest value");
     }
 
     private Cause ofFailedSwap(Activity main) {

@@ -8,13 +8,14 @@ import java.util.Set;
  * synchronization, so an omission here can only hide a bug. All names are internal names. This class also runs while the JDK loads its classes, so it
  * must not use lambdas.
  */
-public final class KnownClasses {
+public final class KnownCode {
     /** These classes are final, never synchronize, and store no object of a program. */
     private static final Set<String> VALUES = setOf(
             "java/lang/",
             "String StringBuilder Boolean Byte Short Character Integer Long Float Double Math StrictMath",
             "java/util/",
-            "Objects Arrays concurrent/TimeUnit concurrent/ThreadLocalRandom concurrent/locks/LockSupport");
+            "Objects Arrays Collections$EmptyList Collections$EmptySet Collections$EmptyMap Collections$EmptyIterator"
+                    + " concurrent/TimeUnit concurrent/ThreadLocalRandom concurrent/locks/LockSupport");
 
     /** These classes keep no object of a program behind a final field. */
     private static final Set<String> BASES = setOf(
@@ -55,6 +56,13 @@ public final class KnownClasses {
             "isInstance isAssignableFrom cast isArray getComponentType getName desiredAssertionStatus",
             "java/lang/Object.",
             "getClass wait notify notifyAll",
+            "java/util/Collections.",
+            "emptyList emptySet emptyMap emptyIterator singleton singletonList singletonMap unmodifiableCollection unmodifiableList"
+                    + " unmodifiableSet unmodifiableMap",
+            "java/util/List.",
+            "of",
+            "java/util/Optional.",
+            "empty of ofNullable isPresent isEmpty",
             "java/lang/ref/Reference.",
             "reachabilityFence");
 
@@ -69,7 +77,7 @@ public final class KnownClasses {
             "java/util/Arrays.",
             "parallelSort parallelPrefix parallelSetAll");
 
-    private KnownClasses() {}
+    private KnownCode() {}
 
     /** @param groups pairs of a prefix and its names */
     private static Set<String> setOf(String... groups) {
