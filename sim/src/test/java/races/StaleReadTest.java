@@ -146,6 +146,7 @@ class StaleReadTest {
                 "lazySetBeforeFailedUpdate",
                 "fenceThroughMethodHandle",
                 "fenceBeforeWriteOfTheJdk",
+                "interruptBesideRacyCounter",
                 "spinOnLazySet",
                 "weakCompareAndSetInLoop",
                 "lazySetAndFunctionOfAtomic",

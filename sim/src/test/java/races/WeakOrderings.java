@@ -309,6 +309,31 @@ class WeakOrderings {
                 });
     }
 
+    /** The racy counter must not let the volatile read take effect before the interrupt. */
+    @Test
+    void interruptBesideRacyCounter() throws Exception {
+        AtomicBoolean isDone = new AtomicBoolean();
+        Thread first = new Thread(() -> {
+            state = 1;
+            data++;
+            notices[0] = Thread.interrupted();
+            while (!isDone.get()) {
+                Thread.onSpinWait();
+            }
+        });
+        Thread second = new Thread(() -> {
+            data++;
+            first.interrupt();
+            notices[1] = state == 1;
+            isDone.set(true);
+        });
+        first.start();
+        second.start();
+        first.join();
+        second.join();
+        assertNoticed();
+    }
+
     @Test
     void spinOnLazySet() throws Exception {
         Concurrently.run(() -> hasWork.lazySet(true), () -> {

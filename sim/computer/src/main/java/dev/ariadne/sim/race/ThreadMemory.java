@@ -70,6 +70,11 @@ public final class ThreadMemory implements MemoryHooks.Listener {
         loops.reset();
     }
 
+    /** Must be called when the thread has waited, or reads a clock. No later read takes effect before that moment. */
+    public void observesTime() {
+        view.synchronize();
+    }
+
     /** Orders this thread after the past of another thread, or of all threads if the other one is unknown. */
     public void follow(@Nullable ThreadMemory other) {
         view.follow(other == null ? null : other.view);
@@ -146,8 +151,7 @@ public final class ThreadMemory implements MemoryHooks.Listener {
     }
 
     private void endInitializer(Class<?> type) {
-        instruction.initializers--;
-        unknownCalls.recount();
+        unknownCalls.initializerEnded(--instruction.initializers);
         ClassShape shape = ProgramLoaders.shape(type);
         freeze(shape != null && shape.hasCheck ? type : null);
     }
@@ -222,7 +226,7 @@ public final class ThreadMemory implements MemoryHooks.Listener {
                     unknownCalls.end((int) position);
                 }
             }
-            case STAYS_UNKNOWN -> unknownCalls.beginPermanent();
+            case STAYS_UNKNOWN -> unknownCalls.beginUnreported(instruction.initializers);
             case PASSES_ARRAY -> view.passesArray();
             case CAUGHT -> unknownCalls.recount();
             default -> throw new AssertionError(event);

@@ -13,9 +13,13 @@ import java.util.List;
 final class UnknownCalls {
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
+    private static final int NONE = Integer.MAX_VALUE;
+
     private final View view;
     private int open;
-    private boolean isPermanent;
+
+    /** The number of static initializers on the stack when a method without reports began, or {@link #NONE}. Only their end shows that it has returned. */
+    private int unreportedSince = NONE;
 
     UnknownCalls(View view) {
         this.view = view;
@@ -40,14 +44,22 @@ final class UnknownCalls {
         open = call;
     }
 
-    void beginPermanent() {
+    void beginUnreported(int initializers) {
         view.synchronizeWithAll();
-        isPermanent = true;
+        unreportedSince = Math.min(unreportedSince, initializers);
+    }
+
+    /** @param initializers the number that remains on the stack */
+    void initializerEnded(int initializers) {
+        if (unreportedSince != NONE && unreportedSince > initializers) {
+            view.synchronizeWithAll();
+            unreportedSince = NONE;
+        }
     }
 
     /** Must be called before and after each pause of the thread. */
     void atSwitch() {
-        if (open > 0 || isPermanent) {
+        if (open > 0 || unreportedSince != NONE) {
             view.synchronizeWithAll();
         }
     }

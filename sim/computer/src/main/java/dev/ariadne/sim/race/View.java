@@ -108,8 +108,12 @@ final class View {
 
     void follow(@Nullable View other) {
         clock.follow(other == null ? null : other.clock);
-        boolean isOfRun = other != null && other.memory == memory;
-        floor = Math.max(floor, other != null && isOfRun ? other.floor : memory.writes);
+        if (other != null && other.memory == memory) {
+            floor = Math.max(floor, other.floor);
+            other.synchronizedAfter = memory.writes; // it may be starting, waking or interrupting this thread
+        } else {
+            floor = memory.writes;
+        }
         synchronizedAfter = memory.writes;
         holder = null;
     }
@@ -126,6 +130,7 @@ final class View {
 
     /** Shows the thread's past to every read of any thread. */
     void showToAll() {
+        synchronizeWithAll();
         memory.shown = memory.shown.join(clock.publish());
         memory.shownUpTo = Math.max(memory.shownUpTo, floor);
     }
@@ -271,9 +276,12 @@ final class View {
                 : null;
     }
 
-    /** Returns this thread's write that a read must overtake to precede the given write. */
+    /** Returns this thread's write that a read must overtake to precede the given write, or null if the read need not precede it. */
     StaleRead.@Nullable Access overtakenAfter(Write write) {
-        return overwrite != null && overwrite.number >= write.number && write.number > synchronizedAfter
+        return overwrite != null
+                        && overwrite.number >= write.number
+                        && write.number > synchronizedAfter
+                        && isFlushed(write)
                 ? overwrite.access
                 : null;
     }

@@ -143,7 +143,15 @@ final class Computation {
         synchronizes();
     }
 
-    /** Must be called when the thread has waited, or has polled shared state. */
+    /** Must be called when the thread has waited, or reads a clock. */
+    void observesTime() {
+        synchronizes();
+        if (thread.memory != null) {
+            thread.memory.observesTime();
+        }
+    }
+
+    /** Must be called when the thread begins, or has polled shared state. */
     void synchronizes() {
         flagIterations = 0;
         if (thread.memory != null) {
@@ -258,7 +266,7 @@ final class Computation {
     void beforeClockReading() {
         busy.readClock();
         loops.readsInput();
-        synchronizes();
+        observesTime();
         long pause = polling.pauseNanos(cpuNanos);
         if (pause > 0) {
             computeFor(pause);

@@ -92,6 +92,9 @@ public final class Threads {
 
     private final ArrayList<SimThread> ready = new ArrayList<>();
 
+    /** Each access asks whether that list is empty, and a call of the list would run the hooks of its steps. */
+    private boolean hasReady;
+
     /** The live threads, in the order in which they were started. */
     private final ArrayList<SimThread> all = new ArrayList<>();
 
@@ -314,11 +317,12 @@ public final class Threads {
             SimThread.simulate(() -> woken.wokenBy(waker));
         }
         ready.add(thread);
+        hasReady = true;
         callSlice();
     }
 
     boolean isAnyReady() {
-        return !ready.isEmpty();
+        return hasReady;
     }
 
     boolean isReady(SimThread thread) {
@@ -341,6 +345,7 @@ public final class Threads {
         SimThread next = ready.get(at);
         ready.set(at, ready.get(ready.size() - 1));
         ready.remove(ready.size() - 1);
+        hasReady = !ready.isEmpty();
         trace.mark(host.worldNow(), next.label(), host.id());
         trace.continueFrom(next.cause);
         readings = 0;
@@ -360,6 +365,7 @@ public final class Threads {
         SimThread interrupted = running;
         while (!ready.isEmpty()) {
             SimThread next = ready.remove(0);
+            hasReady = !ready.isEmpty();
             running = next;
             if (next.takesTurn()) {
                 relay.lendTurn(next);
@@ -446,6 +452,7 @@ public final class Threads {
         SimThread.simulate(() -> Secrets.learnSettings(owner.properties())); // the program may have added some
         ended = true;
         ready.clear();
+        hasReady = false;
         List<SimThread> left = alive();
         int before;
         do {

@@ -95,7 +95,7 @@ final class Waits {
             }
         }
         if (!wasHeld && !thread.computation.isComputing()) {
-            thread.computation.synchronizes();
+            thread.computation.observesTime();
         }
         if (timing != null && timed != null) {
             timing.waitEnded(thread, timed, timedOut);

@@ -52,16 +52,6 @@ final class MemoryReports {
         isInitializer = method.startsWith("<clinit>");
     }
 
-    /** Emits the first code of a method that is too large for reports. The end of an initializer is reported, but that of another method is not. */
-    static void beginUnreported(MethodVisitor out, String method) {
-        if (method.startsWith("<clinit>")) {
-            Rules.hook("MemoryHooks.callsUnknown").emitCall(out, "()I");
-            out.visitInsn(Opcodes.POP);
-        } else {
-            Rules.hook("MemoryHooks.staysUnknown").emitCall(out, "()V");
-        }
-    }
-
     void atLine() {
         array = "";
     }

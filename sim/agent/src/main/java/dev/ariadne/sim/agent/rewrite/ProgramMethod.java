@@ -136,7 +136,7 @@ final class ProgramMethod extends CallRewriter {
     public void visitCode() {
         super.visitCode();
         if (context.unmodelledMethods().contains(method)) {
-            MemoryReports.beginUnreported(mv, method);
+            call(Rules.hook("MemoryHooks.staysUnknown"), "()V");
         }
         if (isLoadClass) {
             findHooks();

@@ -107,7 +107,10 @@ public final class Handles {
 
     /** Returns whether an object is an atomic with a single value. */
     public static boolean isAtomic(Object object) {
-        return LAYOUTS.get(object.getClass()).kind == Kind.ATOMIC;
+        return object instanceof AtomicInteger
+                || object instanceof AtomicLong
+                || object instanceof AtomicBoolean
+                || object instanceof AtomicReference;
     }
 
     /**

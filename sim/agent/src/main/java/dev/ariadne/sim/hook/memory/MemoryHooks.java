@@ -136,7 +136,7 @@ public final class MemoryHooks {
         return runs == 0 ? KNOWN_CALL : report(Event.CALLS_UNKNOWN, null, null, 0, 0, 0);
     }
 
-    /** Like {@link #callsUnknown}, for code whose end is not reported. */
+    /** Is called at the start of a method that is too large for the other hooks. Its end is not reported. */
     public static void staysUnknown() {
         report(Event.STAYS_UNKNOWN, null);
     }

@@ -3,7 +3,9 @@ package dev.ariadne.sim.hook.thread;
 import dev.ariadne.sim.hook.Guest;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
@@ -55,7 +57,13 @@ final class CollectionViews {
     }
 
     private static @Nullable Object underlying(Guest guest, Object object, boolean passesGuards) {
-        if (!holdsElements(object.getClass())) {
+        // Observed code calls this method very often, and these tests are much faster than those of reflection.
+        if (object instanceof HashMap
+                || object instanceof ArrayList
+                || !(object instanceof Collection
+                        || object instanceof Map
+                        || object instanceof Iterator
+                        || object instanceof Spliterator)) {
             return null;
         }
         guest.inside = true;
