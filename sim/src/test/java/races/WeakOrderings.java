@@ -43,7 +43,7 @@ import searching.Launches;
 /** Tests of access modes, of libraries and of the JDK's synchronization, for {@link StaleReadTest}. The first ones must fail, and the others must pass. */
 @OnMachine
 @EnabledIf(Launches.IS_LAUNCHED)
-@SuppressWarnings("ThreadPriorityCheck")
+@SuppressWarnings({"ThreadPriorityCheck", "DoubleCheckedLocking"})
 class WeakOrderings {
     private static final ThreadLocal<Integer> NUMBER = new ThreadLocal<>();
 
