@@ -1,6 +1,6 @@
 package dev.ariadne.sim.race;
 
-import dev.ariadne.sim.hook.memory.MemoryHooks;
+import dev.ariadne.sim.hook.MemoryHooks;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.race;
 
 import dev.ariadne.sim.agent.KnownCode;
+import dev.ariadne.sim.hook.MemoryHooks;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
-import dev.ariadne.sim.hook.memory.MemoryHooks;
 
 /** What the model of stale reads knows about the methods and the final fields of an object. */
 enum ObjectKind {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.race;
 
 import dev.ariadne.sim.agent.CodeSite;
+import dev.ariadne.sim.hook.MemoryHooks;
 import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.classes.ClassShape;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
@@ -9,7 +10,6 @@ import dev.ariadne.sim.hook.memory.MemoryAccess;
 import dev.ariadne.sim.hook.memory.MemoryAccess.Mode;
 import dev.ariadne.sim.hook.memory.MemoryAccess.Operation;
 import dev.ariadne.sim.hook.memory.MemoryCell;
-import dev.ariadne.sim.hook.memory.MemoryHooks;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
 import java.util.Objects;

@@ -36,7 +36,7 @@
  *
  * <h2>Stale reads</h2>
  *
- * <p>Observed code reports each access with its mode to {@link dev.ariadne.sim.hook.memory.MemoryHooks}, in libraries too. As in Jumble (Flanagan and
+ * <p>Observed code reports each access with its mode to {@link dev.ariadne.sim.hook.MemoryHooks}, in libraries too. As in Jumble (Flanagan and
  * Freund, PLDI 2010), each variable keeps its latest writes, and a read may miss those that do not happen before it. The schedule chooses such a read,
  * which then returns the oldest permitted value. A read never sees a write from its future.
  *

@@ -1,12 +1,11 @@
-package dev.ariadne.sim.hook.memory;
+package dev.ariadne.sim.hook;
 
-import dev.ariadne.sim.hook.Guest;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the instructions of observed code to the model of stale reads. While no run of the JVM permits such reads, a hook only reads one field. Each
- * {@code access} is the code of a {@link MemoryAccess}, and each {@code site} is the index of a {@code CodeSite}.
+ * {@code access} is the code of a {@code MemoryAccess}, and each {@code site} is the index of a {@code CodeSite}.
  */
 public final class MemoryHooks {
     /** The result of {@link #calls} if the end of the call is irrelevant. */
@@ -74,7 +73,7 @@ public final class MemoryHooks {
         }
     }
 
-    /** See {@link Handles#cellOf}. */
+    /** See {@code Handles.cellOf}. */
     public static void handle(@Nullable Object handle, @Nullable Object target, int index, int access, int site) {
         if (runs != 0) {
             report(Event.HANDLE, target, handle, index, access, site);
