@@ -160,6 +160,7 @@ class StaleReadTest {
                 "viewsOfOneBuffer",
                 "finalFieldSetByReflection",
                 "finalFieldOfLibrary",
+                "elementThatTheThreadHasSeen",
                 "mapBehindFinalField",
                 "lambdaInReplacedElement"
             })

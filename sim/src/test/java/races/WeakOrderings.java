@@ -480,6 +480,14 @@ class WeakOrderings {
     }
 
     @Test
+    void elementThatTheThreadHasSeen() throws Exception {
+        List<Integer> numbers = new ArrayList<>(4);
+        Concurrently.run(
+                () -> numbers.add(1),
+                () -> assertThat(numbers.isEmpty() ? 1 : numbers.size()).isOne());
+    }
+
+    @Test
     void mapBehindFinalField() throws Exception {
         Concurrently.run(
                 () -> {

@@ -109,6 +109,11 @@ public final class ThreadMemory implements MemoryHooks.Listener {
         unknownCalls.recount();
     }
 
+    /** Must be called after a hold inside a method of the JDK. The rest of that method reads the writes of other threads without reports. */
+    public void resumesInsideJdk() {
+        view.synchronizeWithAll();
+    }
+
     /** Forgets all old values of the run, so that they keep no object of the program alive. */
     public void releaseAll() {
         instruction.abandon();

@@ -306,6 +306,9 @@ final class SitePasses implements Pass {
         } else {
             holdAndExtend(site, nanos, extension);
         }
+        if (thread.memory != null && site.code().kind() == CodeSite.Kind.INSIDE_CALL) {
+            SimThread.simulate(thread.memory::resumesInsideJdk);
+        }
     }
 
     private void holdAndExtend(Site site, long nanos, LongSupplier next) {
