@@ -63,10 +63,15 @@ public final class Switches {
 
     /**
      * Returns plans that list the thread switches of a run explicitly instead of generating them. The first plan omits the preemptions,
-     * because there are many and they are rarely all needed. The next plan includes them.
+     * because there are many and they are rarely all needed. The next plan includes them. Before those two, the same plans omit the weak outcomes,
+     * because a race that needs none has another remedy.
      */
     public static List<Plan> expansions(Plan plan, List<Switch> switches) {
-        return Stream.of(switches.stream().filter(made -> made.nanos() != 0), switches.stream())
+        List<Switch> strong = switches.stream()
+                .filter(made -> made.isHold() || made.nanos() == Switch.WAKE_UP)
+                .toList();
+        return Stream.of(strong, switches)
+                .flatMap(all -> Stream.of(all.stream().filter(made -> made.nanos() != 0), all.stream()))
                 .map(some -> some.map(Switches::toLine).toList())
                 .filter(lines -> !lines.isEmpty())
                 .distinct()
