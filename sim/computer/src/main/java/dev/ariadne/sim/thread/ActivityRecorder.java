@@ -165,7 +165,7 @@ public final class ActivityRecorder implements ActivityLog {
         if (isOn) {
             SimThread.simulate(() -> {
                 ThreadObserver observer = currentObserver();
-                Origin origin = observer == null ? Origin.NONE : originOf(kind, observer);
+                Origin origin = observer == null || omitsOrigin(kind) ? Origin.NONE : originOf(kind, observer);
                 if (observer != null && kind.isEffect()) {
                     recordStaleClock(observer, kind);
                 }
@@ -181,6 +181,13 @@ public final class ActivityRecorder implements ActivityLog {
 
     static @Nullable ThreadObserver currentObserver() {
         return Guest.of(Thread.currentThread()) instanceof SimThread thread ? thread.observer : null;
+    }
+
+    /** An outline keeps the origins of the rare activities, which distinguish one run from another. */
+    private boolean omitsOrigin(Kind kind) {
+        return host.trace().isOutline()
+                && (kind.category() == Category.FILE
+                        || (kind.category() == Category.NETWORK && kind != Kind.DISCONNECT));
     }
 
     private Origin originOf(Kind kind, ThreadObserver observer) {

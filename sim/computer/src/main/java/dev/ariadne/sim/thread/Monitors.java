@@ -111,7 +111,7 @@ public final class Monitors {
         monitor.owner = thread;
         monitor.entered = times;
         monitor.acquisition = ++acquisitions;
-        if (thread.observer != null) {
+        if (thread.observer != null && !thread.observer.isOutline) {
             monitor.place = SimThread.simulate(() -> Acquisition.at(site));
         }
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,13 +22,63 @@ final class Origins {
     /** Interns lists of frames, so that the many activities of one source line share one list. */
     private final Map<List<StackTraceElement>, List<StackTraceElement>> known = new HashMap<>();
 
+    /** The place of each stack, by its {@linkplain Backtraces#fingerprint fingerprint}. Creating the frames of a stack costs several times as much as that key. */
+    private final Map<Long, Place> places = new HashMap<>();
+
+    /**
+     * The parts of a stack that a trace shows.
+     *
+     * @param origin has no thread
+     * @param isReadByUser whether the user's code has called a clock directly, if the stack is that of a reading
+     */
+    record Place(Origin origin, boolean isOfUser, boolean isReadByUser) {
+        Origin on(SimThread thread) {
+            return new Origin(thread.name(), origin.frames(), false, origin.library(), origin.callers());
+        }
+    }
+
     /** @param isUserClass whether a class, given by name, belongs to the user's code and not to a library */
     Origins(Predicate<String> isUserClass) {
         this.isUserClass = isUserClass;
     }
 
+    /** Returns the place of the current thread. */
+    Place here() {
+        OptionalLong key = Backtraces.fingerprint();
+        Place place = key.isPresent() ? places.get(key.getAsLong()) : null;
+        if (place == null) { // computeIfAbsent would add its own frame to the stack
+            place = placeOf(new Throwable().getStackTrace());
+            if (key.isPresent()) {
+                places.put(key.getAsLong(), place);
+            }
+        }
+        return place;
+    }
+
+    private Place placeOf(StackTraceElement[] stack) {
+        Origin origin = of("", stack);
+        boolean isReadByUser = Stream.of(stack)
+                .map(StackTraceElement::getClassName)
+                .filter(type -> !isClock(type))
+                .limit(1)
+                .anyMatch(this::isUser);
+        return new Place(origin, isOfUser(origin), isReadByUser);
+    }
+
+    private static boolean isClock(String type) {
+        return type.startsWith("dev.ariadne.sim.")
+                || type.startsWith("java.time.")
+                || type.equals("java.lang.System")
+                || type.equals("java.util.Date")
+                || type.equals("jdk.internal.misc.VM");
+    }
+
     /** Returns the origin for a stack of a thread: its innermost frames in the user's code, or else those in libraries. */
     Origin of(SimThread thread, StackTraceElement[] stack) {
+        return of(thread.name(), stack);
+    }
+
+    private Origin of(String thread, StackTraceElement[] stack) {
         List<StackTraceElement> user = new ArrayList<>();
         List<StackTraceElement> library = new ArrayList<>();
         for (StackTraceElement frame : stack) {
@@ -42,7 +93,7 @@ final class Origins {
         }
         List<StackTraceElement> frames = known.computeIfAbsent(user.isEmpty() ? library : user, List::copyOf);
         StackTraceElement called = user.isEmpty() || library.isEmpty() ? null : library.get(0);
-        return new Origin(thread.name(), frames, false, called, known.computeIfAbsent(callers(stack), List::copyOf));
+        return new Origin(thread, frames, false, called, known.computeIfAbsent(callers(stack), List::copyOf));
     }
 
     /** Returns the innermost lines of the user's code, or else those outside frameworks. */

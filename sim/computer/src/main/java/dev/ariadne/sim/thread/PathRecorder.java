@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Records the {@link CodePath} of a process in a traced run. */
 final class PathRecorder {
     /** The size of the table of recent steps. A collision only costs an additional step. */
-    private static final int SLOTS = 256;
+    private static final int SLOTS = 1_024;
 
     private static final int EXCEPTIONS_MAX = 5_000;
     private static final int EXCEPTIONS_TRACKED = 32;
@@ -34,6 +34,7 @@ final class PathRecorder {
     private final ThreadedHost host;
     private final Predicate<String> isLibrary;
     private final CodePath path;
+    private boolean keepsSteps;
     private final CodePath.@Nullable Step[] recent = new CodePath.Step[SLOTS];
 
     /** The latest exceptions. A map would assign identity hashes to them, which the program could observe. */
@@ -52,9 +53,13 @@ final class PathRecorder {
         /** Whether the thread has executed a line of the user's code since the last sample of its stack. */
         boolean hasMoved = true;
 
+        /** Whether a reading of a clock has had no user code in its stack, and no line of that code has run since. */
+        boolean isOutsideUserCode;
+
         @Nullable
         SourceLine replace(SourceLine method, @Nullable SourceLine line) {
             hasMoved = true;
+            isOutsideUserCode = false;
             int page = method.index() / PAGE;
             if (page >= pages.length) {
                 SourceLine[][] more = new SourceLine[2 * page + 1][];
@@ -76,6 +81,7 @@ final class PathRecorder {
         this.host = host;
         this.isLibrary = isLibrary;
         path = new CodePath(host.id(), host.worldNow());
+        keepsSteps = !host.trace().isOutline();
         host.trace().attach(path);
         TraceHooks.listenToLines();
     }
@@ -87,24 +93,27 @@ final class PathRecorder {
         long now = host.worldNow();
         int slot = Math.floorMod(31 * line.index() + (from == null ? 0 : from.index()), SLOTS);
         CodePath.Step last = recent[slot];
-        if (last == null || last.line() != line || last.from() != from || last.time() != now) {
+        boolean isKnown = last != null && last.line() == line && last.from() == from;
+        if (last == null || !isKnown || (keepsSteps && last.time() != now)) {
             CodePath.Step step = new CodePath.Step(now, thread, from, line);
             recent[slot] = step;
-            SimThread.simulate(() -> add(step));
+            SimThread.simulate(() -> add(step, isKnown));
         }
     }
 
-    private void add(CodePath.Step step) {
+    private void add(CodePath.Step step, boolean isKnownBranch) {
         if (isLibrary.test(step.line().frame().getClassName())) {
             return;
         }
-        if (path.isComplete()) {
+        if (keepsSteps) {
             path.steps().add(step);
+            keepsSteps = path.isComplete();
         }
         SourceLine from = step.from();
         // The odd factor spreads the hash codes of neighbouring lines.
-        if (branches.add((from == null ? -1 : from.index()) * 0x1_9e37_79b9L
-                + step.line().index())) {
+        if (!isKnownBranch
+                && branches.add((from == null ? -1 : from.index()) * 0x1_9e37_79b9L
+                        + step.line().index())) {
             path.branches().add(step);
         }
     }

@@ -5,7 +5,6 @@ import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +25,15 @@ final class ThreadObserver {
     /** Bounds the list of a thread that never releases its locks. */
     private static final int LOCKS_MAX = 1_024;
 
-    private static final StackWalker WALKER = StackWalker.getInstance();
-
     /** A place in the user's code, and the time at which a thread was there. */
     record Visit(Origin origin, long time) {}
 
     private record HeldLock(AbstractOwnableSynchronizer lock, Acquisition acquisition) {}
 
     final PathRecorder.Position position = new PathRecorder.Position();
+
+    /** See {@link dev.ariadne.sim.world.Trace#asOutline}. */
+    final boolean isOutline;
 
     private final SimThread thread;
     private final Origins origins;
@@ -58,6 +58,7 @@ final class ThreadObserver {
     ThreadObserver(SimThread thread, Origins origins) {
         this.thread = thread;
         this.origins = origins;
+        isOutline = thread.threads.host.trace().isOutline();
     }
 
     private long now() {
@@ -66,16 +67,22 @@ final class ThreadObserver {
 
     /** Returns the origin of the thread's current stack. Must run on the thread. */
     Origin here() {
-        Origin origin = origins.of(thread, new Throwable().getStackTrace());
+        return visit(origins.here());
+    }
+
+    private Origin visit(Origins.Place place) {
+        Origin origin = place.on(thread);
         position.hasMoved = false;
-        sampled = origins.isOfUser(origin) ? new Visit(origin, now()) : null;
+        sampled = place.isOfUser() ? new Visit(origin, now()) : null;
         useSample();
         return origin;
     }
 
     /** Returns whether the thread is in the user's code. A deep stack is costly to read, and gains no user frame until a line of that code runs. */
     private boolean sample() {
-        if (position.hasMoved || (sampled != null && sampled.time() != now())) {
+        if (isOutline) {
+            return false;
+        } else if (position.hasMoved || (sampled != null && sampled.time() != now())) {
             here();
         } else {
             useSample();
@@ -153,26 +160,18 @@ final class ThreadObserver {
     /** Records a clock reading and returns its origin. Returns null for a reading by a library or by a timeout in the JDK. */
     @Nullable
     Origin readsClock() {
-        if (!thread.owner().isUnderTest()) {
-            return null; // an idle broker reads its clock thousands of times in each second
-        }
-        Optional<String> reader = WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .filter(type -> !isClock(type))
-                .findFirst());
-        if (reader.isEmpty() || !origins.isUser(reader.get())) {
+        // An idle broker reads its clock thousands of times in each second.
+        if (!thread.owner().isUnderTest() || position.isOutsideUserCode) {
             return null;
         }
-        lastClockReading = new Visit(here(), now());
+        Origins.Place place = origins.here();
+        position.isOutsideUserCode = !place.isOfUser();
+        if (!place.isReadByUser()) {
+            return null;
+        }
+        lastClockReading = new Visit(visit(place), now());
         effectsSinceReading.clear();
         return lastClockReading.origin();
-    }
-
-    private static boolean isClock(String type) {
-        return type.startsWith("dev.ariadne.sim.")
-                || type.startsWith("java.time.")
-                || type.equals("java.lang.System")
-                || type.equals("java.util.Date")
-                || type.equals("jdk.internal.misc.VM");
     }
 
     /** Records an effect. If it is the first effect of its kind since the last clock reading, returns that reading. Otherwise returns null. */
@@ -185,7 +184,7 @@ final class ThreadObserver {
 
     void lockChanged(AbstractOwnableSynchronizer lock, boolean isHeld) {
         locks.removeIf(held -> held.lock() == lock);
-        if (isHeld && locks.size() < LOCKS_MAX) {
+        if (isHeld && !isOutline && locks.size() < LOCKS_MAX) {
             locks.add(new HeldLock(lock, Acquisition.here()));
         }
     }

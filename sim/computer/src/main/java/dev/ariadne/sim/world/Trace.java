@@ -2,6 +2,7 @@ package dev.ariadne.sim.world;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Strings;
 import dev.ariadne.sim.agent.probe.Probes;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -54,6 +55,7 @@ public final class Trace {
     private boolean keepsTimeouts;
     private boolean keepsSteps;
     private boolean keepsAllSteps;
+    private boolean isOutline;
 
     /** The decoders of the servers' protocols, by machine and port. */
     private final Map<List<Integer>, Supplier<ProtocolDecoder>> protocols = new LinkedHashMap<>();
@@ -152,6 +154,21 @@ public final class Trace {
     @Internal
     public boolean keepsAllSteps() {
         return keepsAllSteps;
+    }
+
+    /**
+     * Makes the chronicle omit its most expensive parts, and returns this trace. It then lacks the source lines of sends, receipts and file
+     * operations, the places of locks, and the order of the executed lines.
+     */
+    @Internal
+    public Trace asOutline() {
+        isOutline = true;
+        return this;
+    }
+
+    @Internal
+    public boolean isOutline() {
+        return isOutline;
     }
 
     /** Makes the run fill a probe, and returns this trace. The hash does not change. */
@@ -418,8 +435,9 @@ public final class Trace {
 
     private static String line(long time, String kind, long subject, long object, String text) {
         String who = subject == object ? Long.toString(subject) : subject + ">" + object;
-        return String.format(
-                Locale.ROOT, "%d.%06d ms  %-9s %-5s %s", time / 1_000_000, time % 1_000_000, kind, who, text);
+        // String.format is too slow for this.
+        return time / 1_000_000 + "." + Strings.padStart(Long.toString(time % 1_000_000), 6, '0') + " ms  "
+                + Strings.padEnd(kind, 9, ' ') + " " + Strings.padEnd(who, 5, ' ') + " " + text;
     }
 
     /** The hash over all records so far. */
