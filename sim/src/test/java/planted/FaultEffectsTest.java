@@ -6,6 +6,7 @@ import dev.ariadne.sim.engine.cause.Conclusion;
 import dev.ariadne.sim.engine.cause.Investigation;
 import dev.ariadne.sim.engine.cause.Section;
 import dev.ariadne.sim.engine.run.RunResult;
+import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.shrink.RunBudget;
 import dev.ariadne.sim.engine.shrink.Variants;
@@ -60,7 +61,7 @@ class FaultEffectsTest {
     void report_names_the_request_in_flight_and_the_next_exception() {
         TracedRun run = TracedRun.of(FaultEffectsTest.class, "serviceHidesAReset", 1);
         RunResult.Ended failed = RunResult.of(run.sim(), null);
-        Variants none = new Variants(null, RunBudget.of(0, Deadline.none()));
+        Variants none = new Variants((Runner) null, RunBudget.of(0, Deadline.none()));
 
         Conclusion conclusion = Investigation.begin(
                         run.chronicle(),

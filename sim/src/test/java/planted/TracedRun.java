@@ -53,7 +53,7 @@ record TracedRun(Sim sim, Chronicle chronicle) {
     static Reruns reruns(Class<?> type, String method, long seed, Consumer<Sim> listener) {
         return new Reruns() {
             @Override
-            public Rerun with(UnaryOperator<Trace> settings) {
+            public Rerun with(Detail detail, UnaryOperator<Trace> settings) {
                 Chronicle chronicle = new Chronicle();
                 Sim run = new Runs(type).seed(method, seed, settings.apply(new Trace(chronicle)));
                 listener.accept(run);
@@ -73,8 +73,18 @@ record TracedRun(Sim sim, Chronicle chronicle) {
             }
 
             @Override
-            public Rerun replacing(TimedFault fault, List<TimedFault> replacement) {
+            public Rerun replacing(Detail detail, TimedFault fault, List<TimedFault> replacement) {
                 throw new AssertionError("The faults must not change.");
+            }
+
+            @Override
+            public Optional<Chronicle> eventsOf(TimedFault fault, TimedFault replacement) {
+                throw new AssertionError("The faults must not change.");
+            }
+
+            @Override
+            public boolean areSlow() {
+                return false;
             }
         };
     }

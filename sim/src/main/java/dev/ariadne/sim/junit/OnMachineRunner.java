@@ -5,12 +5,14 @@ import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.batch.FindingLines;
+import dev.ariadne.sim.engine.batch.SavedReports;
 import dev.ariadne.sim.engine.batch.SerialSearch;
 import dev.ariadne.sim.engine.batch.TestResults;
 import dev.ariadne.sim.engine.batch.TestVerdict;
 import dev.ariadne.sim.engine.batch.TestVerdict.Demand;
 import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.finding.Acceptance;
+import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.PageFiles;
 import dev.ariadne.sim.engine.report.SimFailure;
@@ -55,6 +57,9 @@ final class OnMachineRunner {
      */
     private static final int FURTHER_SEEDS_MAX = 30;
 
+    /** The rest of a deadline is left for the report of a late failure. */
+    private static final int SEARCH_PERCENT = 90;
+
     private final AnnotatedTest test;
     private final Options options;
     private final List<Long> seeds;
@@ -67,6 +72,10 @@ final class OnMachineRunner {
     /** Leaves time for the result before the test's {@code @Timeout} expires. */
     private final Deadline deadline;
 
+    /** The deadline that the options set for the runs and the report together. */
+    private final Deadline chosen;
+
+    private final SavedReports savedReports;
     private int passedRuns;
 
     /** The dynamic tests of a run that has passed. */
@@ -110,6 +119,8 @@ final class OnMachineRunner {
                 : Demand.ORDINARY_TEST;
         deadline =
                 test.timeLimit().map(limit -> Deadline.after(limit).share(80)).orElseGet(Deadline::none);
+        chosen = options.deadline();
+        savedReports = new SavedReports(runner, options);
     }
 
     /** Performs runs until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */
@@ -130,12 +141,12 @@ final class OnMachineRunner {
 
     private Optional<ResultNode.Results> search() {
         Deadline half = deadline.share(50);
-        Deadline chosen = options.deadline();
+        Deadline beforeReport = chosen.share(SEARCH_PERCENT);
         SerialSearch search = new SerialSearch(
                 runner,
                 options,
                 seeds,
-                () -> half.or(options.hasDeadline() ? chosen : Deadline.afterCpuTime(SCHEDULES_MAX)));
+                () -> half.or(options.hasDeadline() ? beforeReport : Deadline.afterCpuTime(SCHEDULES_MAX)));
         for (Optional<RunSpec> next = search.next(); next.isPresent(); next = search.next()) {
             RunResult result = runner.run(next.get());
             if (!search.isAdditional()) {
@@ -224,14 +235,20 @@ final class OnMachineRunner {
     }
 
     private SimFailure diagnose(RunResult failed, long shrinkBudget) {
-        Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).until(deadline.or(options.deadline()));
-        return FailureReport.publish((passedRuns > 0 ? diagnoser.ofFlakyTest() : diagnoser).ofRun(failed), runner);
+        return savedReports.reportOf(failed).orElseGet(() -> {
+            FailureReport.announce(failed, runner);
+            Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).until(deadline.or(chosen));
+            Diagnosis diagnosis = (passedRuns > 0 ? diagnoser.ofFlakyTest() : diagnoser).ofRun(failed);
+            SimFailure report = FailureReport.publish(diagnosis, runner);
+            savedReports.save(diagnosis, report);
+            return report;
+        });
     }
 
     /** Repeats the run of a test factory with a trace, and returns a function that writes the report for a dynamic test's exception. */
     private Function<Throwable, SimFailure> reportsOf(Ended run, SeedFailure failure) {
         Sim sim = run.sim();
-        String stem = Diagnoser.stemOf(run);
+        String stem = OutputFolder.stemOf(run);
         TracedRun traced = TracedRun.saved(runner, sim.seed(), run.given(), stem);
         PageFiles.write(traced, runner.folder, stem, runner.replay);
         return thrown -> {

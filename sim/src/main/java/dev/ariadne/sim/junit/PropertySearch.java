@@ -16,6 +16,7 @@ import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.SeedRunner;
 import dev.ariadne.sim.engine.settings.BadSettingException;
+import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.settings.Intensity;
 import dev.ariadne.sim.engine.settings.OptionCheck;
 import dev.ariadne.sim.engine.settings.Options;
@@ -77,6 +78,9 @@ final class PropertySearch {
 
     /** The run with the smallest input that has failed the property. */
     private @Nullable InputRun failed;
+
+    /** The end of the time for shrinking the input and for the report, which begins with the failure. */
+    private Deadline deadline = Deadline.none();
 
     private record InputRun(String input, RunResult result, boolean isFailure) {}
 
@@ -158,7 +162,7 @@ final class PropertySearch {
     TryExecutionResult attempt(TryLifecycleContext context, List<Object> parameters) {
         boolean hasHung =
                 failed != null && failed.result instanceof RunResult.Hung; // each further hang would take as long
-        if (options.isReplay() || hasHung || (isRepeating && !isShrinking && isOver())) {
+        if (options.isReplay() || hasHung || deadline.hasPassed() || (isRepeating && !isShrinking && isOver())) {
             return TryExecutionResult.satisfied();
         }
         seed += isShrinking ? 0 : 1;
@@ -188,6 +192,10 @@ final class PropertySearch {
             results.notChecked.addOmission("A hook has ignored the failure: " + run.result.headline());
         } else if (results.add(RunSpec.ofSeed(seed), run.result).isPresent() && failed == null) {
             failed = run;
+            deadline = options.deadline();
+            if (run.result instanceof RunResult.Ended) {
+                FailureReport.announce(run.result.withInputs(seed, run.result.plan(), run.result.trace()), runner);
+            }
         }
     }
 
@@ -240,6 +248,7 @@ final class PropertySearch {
                 : RunSpec.ofSeed(seed).asPlan().withKnob(Knob.PROPERTY_INPUT, lifecycle.json());
         RunResult replay = run instanceof RunResult.Ended ? runner.run(seed, plan) : run;
         Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)
+                .until(deadline)
                 .ofRun(
                         replay.failsLike(run) && replay.given() != null
                                 ? replay

@@ -31,7 +31,7 @@ public enum SimOption {
             DURATION,
             BATCH,
             "120s 30m",
-            "Limits the CPU time that the JVM spends on each `@SimTest` or `@OnMachine` test and its reports. It is also the budget of `hunt`, `reproduce`, `faults` and `requests`, whose default is five minutes."),
+            "Limits the CPU time that the JVM spends on each `@SimTest` or `@OnMachine` test and its reports, and on the report of a `@SimProperty`. It is also the budget of `hunt`, `reproduce`, `faults` and `requests`, whose default is five minutes."),
     ACCEPT(
             "sim.accept",
             TEXT,

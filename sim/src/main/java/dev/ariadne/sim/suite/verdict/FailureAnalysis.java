@@ -19,6 +19,7 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.suite.run.Attempt;
 import dev.ariadne.sim.suite.run.Conditions;
 import dev.ariadne.sim.suite.run.Evidence;
+import dev.ariadne.sim.suite.run.Progress;
 import dev.ariadne.sim.suite.run.Setup;
 import dev.ariadne.sim.suite.run.SimulatedTests;
 import dev.ariadne.sim.suite.run.SuiteSettings;
@@ -189,6 +190,8 @@ final class FailureAnalysis {
         if (run.failure() == null) {
             return Optional.empty();
         }
+        Progress.print("Ariadne examines a failure of " + test.name() + ": " + run.headline() + ". To replay it now: "
+                + simulation.replayOf(failed.seed()));
         Diagnosis diagnosis = diagnoser
                 .ofBatch(run)
                 .withField("Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice());
@@ -300,7 +303,9 @@ final class FailureAnalysis {
         if (run.failure() == null) {
             return withoutExperiments();
         }
-        Diagnosis diagnosis = new Diagnoser(simulation.runner, 0, settings.options).ofBatch(run);
+        Diagnosis diagnosis = new Diagnoser(simulation.runner, 0, settings.options)
+                .until(settings.deadline)
+                .ofBatch(run);
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner).withLine(0, cause);
         return failure(kind, cause + " " + first.headline() + ".", first, simulation, diagnosis, report);
     }

@@ -68,7 +68,7 @@ final class FailureExperiments {
     private void run(Setup setup, List<Long> seeds, Predicate<Attempt> listener) {
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
         simulation.runSeeds(seeds, run -> {
-            budget.charge(run);
+            budget.charge(run, /* isTraced= */ false);
             return simulation.attemptsOf(run).stream()
                     .filter(attempt -> attempt.test().id().equals(test.id()))
                     .allMatch(listener);

@@ -2,7 +2,6 @@ package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.engine.diagnosis.BatchReports;
-import dev.ariadne.sim.engine.diagnosis.Diagnoser;
 import dev.ariadne.sim.engine.diagnosis.KeptPlans;
 import dev.ariadne.sim.engine.finding.Acceptance;
 import dev.ariadne.sim.engine.finding.Finding;
@@ -13,10 +12,8 @@ import dev.ariadne.sim.engine.report.FirstRun;
 import dev.ariadne.sim.engine.report.Nondeterminism;
 import dev.ariadne.sim.engine.report.ProjectSources;
 import dev.ariadne.sim.engine.report.SimFailure;
-import dev.ariadne.sim.engine.report.TracedRun;
 import dev.ariadne.sim.engine.run.OutputFolder;
 import dev.ariadne.sim.engine.run.RunResult;
-import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.run.Statistics;
@@ -51,6 +48,7 @@ public final class SeedBatch {
     final @Nullable ProgressFile progressFile;
     final List<String> savedProgress;
     final boolean isCrashTest;
+    private final SavedReports savedReports;
     private final Shard shard;
     private final boolean printsStatistics;
 
@@ -81,6 +79,7 @@ public final class SeedBatch {
 
         this.time = time;
         reports = new BatchReports(runner, options, time.deadline);
+        savedReports = new SavedReports(runner, options);
         shard = options.shard();
         isCrashTest = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());
         printsStatistics = options.isOn(SimOption.STATS, false);
@@ -133,15 +132,9 @@ public final class SeedBatch {
         return outcome == null ? run(this::announce) : outcome;
     }
 
-    /** Prints each new failure and writes its logs at once, because the search continues and the report takes many more runs. */
     private void announce(RunResult run, Finding finding) {
         if (finding.runs() == 1) {
-            Console.println(FailureReport.notice(run, runner.folder.test()));
-            Optional<String> logs = run instanceof Ended ended
-                    ? TracedRun.saveLogs(ended, runner.folder, Diagnoser.stemOf(run))
-                    : Optional.empty();
-            Console.println(logs.map(files -> "  Its logs: " + files).orElse("") + "  To replay it now: "
-                    + runner.command(run, null));
+            FailureReport.announce(run, runner);
         }
     }
 
@@ -311,6 +304,7 @@ public final class SeedBatch {
 
     private SimFailure publish(Finding finding, Diagnosis diagnosis) {
         SimFailure failure = FailureReport.publish(diagnosis, runner);
+        savedReports.save(diagnosis, failure);
         Objects.requireNonNull(resultsFile).add(finding, diagnosis, failure);
         return failure;
     }

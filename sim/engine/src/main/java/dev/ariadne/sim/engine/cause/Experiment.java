@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.cause;
 
+import com.google.common.base.Suppliers;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -8,6 +9,7 @@ import dev.ariadne.sim.world.Chronicle;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Shortens and moves one fault that a failure needs, to find the duration and the place that decide the result. */
 final class Experiment {
@@ -29,7 +31,7 @@ final class Experiment {
     private final Reruns reruns;
     private final Consumer<Reruns.Rerun> listener;
     private HitWindow window = HitWindow.UNKNOWN;
-    private Conclusion.PassingRun nearest;
+    private Supplier<Conclusion.PassingRun> nearest = this::withoutFault;
     private int passed = 1;
     private int failed;
 
@@ -50,8 +52,18 @@ final class Experiment {
         this.undisturbed = undisturbed;
         this.reruns = reruns;
         this.listener = listener;
-        nearest = new Conclusion.PassingRun("Without the fault at " + Quantities.seconds(fault.time()), undisturbed);
         failingNanos = plannedNanos();
+    }
+
+    private Conclusion.PassingRun withoutFault() {
+        return new Conclusion.PassingRun("Without the fault at " + Quantities.seconds(fault.time()), undisturbed);
+    }
+
+    /** The variants have only outlines, so the nearest one runs again if a report needs its events. */
+    private void setNearest(String title, TimedFault line, TimedFault changed) {
+        nearest = Suppliers.memoize(() -> reruns.eventsOf(line, changed)
+                .map(events -> new Conclusion.PassingRun(title, events))
+                .orElseGet(this::withoutFault));
     }
 
     private long plannedNanos() {
@@ -64,13 +76,13 @@ final class Experiment {
         TimedFault line = listed.planned();
         long next = Math.min(SHORTEST_NANOS, failingNanos / 2);
         while (line != null && next > passingNanos && failingNanos > PRECISION * passingNanos) {
-            Reruns.Rerun run = vary(line, new TimedFault(line.at(), FaultVariants.withDuration(line.fault(), next)));
+            TimedFault shorter = new TimedFault(line.at(), FaultVariants.withDuration(line.fault(), next));
+            Reruns.Rerun run = vary(line, shorter);
             if (run.fails()) {
                 failingNanos = next;
             } else if (run.passes()) {
                 passingNanos = next;
-                nearest = new Conclusion.PassingRun(
-                        "With the fault shortened to " + Quantities.duration(next), run.chronicle());
+                setNearest("With the fault shortened to " + Quantities.duration(next), line, shorter);
             } else {
                 return;
             }
@@ -90,15 +102,14 @@ final class Experiment {
             Reruns.Rerun run = vary(line, new TimedFault(time, moved));
             // A slightly shorter fault changes less than a moved one.
             if (run.passes() && isNear && passingNanos == 0) {
-                nearest = new Conclusion.PassingRun(
-                        "With the fault at " + Quantities.millis(time) + " ms", run.chronicle());
+                setNearest("With the fault at " + Quantities.millis(time) + " ms", line, new TimedFault(time, moved));
             }
             return run.result();
         });
     }
 
     private Reruns.Rerun vary(TimedFault line, TimedFault changed) {
-        Reruns.Rerun run = reruns.replacing(line, List.of(changed));
+        Reruns.Rerun run = reruns.replacing(Reruns.Detail.OUTLINE, line, List.of(changed));
         passed += run.passes() ? 1 : 0;
         failed += run.fails() ? 1 : 0;
         listener.accept(run);
@@ -107,7 +118,7 @@ final class Experiment {
 
     /** Returns the passing variant that differs least from the failing run. */
     Conclusion.PassingRun nearest() {
-        return nearest;
+        return nearest.get();
     }
 
     /** Returns the calls between which the fault causes the failure, if they are known and say something. */

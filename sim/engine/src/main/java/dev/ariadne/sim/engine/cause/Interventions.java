@@ -4,6 +4,7 @@ import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Files;
+import dev.ariadne.sim.engine.cause.Reruns.Detail;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -93,7 +94,9 @@ final class Interventions {
     private Optional<Cause> keep(Cause hypothesis, Activity loss, String path, String name) {
         KeptData data = new KeptData(loss.machine(), path, loss.kind() == Kind.LOST_BUFFER);
         return passesIfKept.computeIfAbsent(
-                        data, any -> reruns.with(trace -> trace.keeping(data)).passes())
+                        data,
+                        any -> reruns.with(Detail.OUTLINE, trace -> trace.keeping(data))
+                                .passes())
                 ? Optional.of(hypothesis.confirmedBy("Ariadne keeps the "
                         + (data.includesBuffers() ? "buffered data" : "unsynced changes") + " of " + name))
                 : Optional.empty();
@@ -143,7 +146,7 @@ final class Interventions {
         Activity request = hypothesis.activities().get(0);
         TimedFault reset =
                 new TimedFault(hypothesis.time() - ARRIVAL_NANOS, new Fault.Reset(request.machine(), request.peer()));
-        return reruns.replacing(line, List.of(line, reset)).passes();
+        return reruns.replacing(Detail.RESULT, line, List.of(line, reset)).passes();
     }
 
     /** Shows that the reading itself decides: the same pause still causes the failure if it begins just after it. */
@@ -161,7 +164,9 @@ final class Interventions {
 
     private Reruns.Rerun instead(Experiment experiment, long time, Fault fault) {
         return reruns.replacing(
-                Objects.requireNonNull(experiment.listed.planned()), List.of(new TimedFault(Math.max(0, time), fault)));
+                Detail.RESULT,
+                Objects.requireNonNull(experiment.listed.planned()),
+                List.of(new TimedFault(Math.max(0, time), fault)));
     }
 
     /** Returns a crash that the experiments have confined to the gap between two changes of one operation. This needs no further run. */

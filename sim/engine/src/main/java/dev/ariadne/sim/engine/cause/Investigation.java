@@ -3,6 +3,7 @@ package dev.ariadne.sim.engine.cause;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.engine.cause.Reruns.Detail;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
@@ -71,13 +72,16 @@ public final class Investigation {
 
     private void removeEach(List<TimedFault> faults) {
         for (TimedFault line : Iterables.limit(Lists.reverse(faults), 2 * FAULTS_MAX)) {
-            remove(ListedFault.of(line, run), InjectedFault.of(line, run), () -> reruns.replacing(line, List.of()));
+            remove(
+                    ListedFault.of(line, run),
+                    InjectedFault.of(line, run),
+                    () -> reruns.replacing(Detail.EVENTS, line, List.of()));
         }
         for (ScriptedFault fault : Iterables.limit(Lists.reverse(ListedFault.scriptedIn(run)), 2 * FAULTS_MAX)) {
             remove(
                     ListedFault.of(fault),
                     InjectedFault.of(fault),
-                    () -> reruns.with(trace -> trace.omittingScriptedFault(fault.number())));
+                    () -> reruns.with(Detail.EVENTS, trace -> trace.omittingScriptedFault(fault.number())));
         }
     }
 
@@ -93,11 +97,13 @@ public final class Investigation {
         List<Cause> patterns = Patterns.of(run);
         cause = switches.filter(Cause::concernsFailure)
                 .or(() -> interventions.confirm(patterns).filter(this::survivesControl));
-        lostState = cause.isPresent() ? Optional.empty() : RestartedState.find(run, reruns);
         anomaly = patterns.stream()
                 .filter(pattern -> ANOMALIES.contains(pattern.kind()))
                 .findFirst()
                 .filter(pattern -> !isUsual(pattern.kind()));
+        // The search for lost state loads all classes again.
+        boolean isNeedless = cause.isPresent() || (anomaly.isPresent() && reruns.areSlow());
+        lostState = isNeedless ? Optional.empty() : RestartedState.find(run, reruns);
     }
 
     /** The interventions for a lost response and for a pause include a control of their own. */
@@ -124,17 +130,19 @@ public final class Investigation {
     }
 
     /**
-     * Shortens and moves the faults, and collects the evidence.
+     * Shortens and moves the faults, and collects the evidence. If runs are slow, those many variants are worth their time only without a cause.
      *
      * @param failure the exception of the failure
      * @param isShown selects the frames of the program and its libraries
      */
     public Conclusion conclude(Throwable failure, Predicate<StackTraceElement> isShown) {
         Optional<Conclusion.PassingRun> unswitched = removeLastSwitch();
-        experiments.forEach(Experiment::shorten);
-        // A planned thread switch would miss its target if a fault were moved.
-        if (switchLines.isEmpty()) {
-            experiments.forEach(Experiment::move);
+        if (cause.isEmpty() || !reruns.areSlow()) {
+            experiments.forEach(Experiment::shorten);
+            // A planned thread switch would miss its target if a fault were moved.
+            if (switchLines.isEmpty()) {
+                experiments.forEach(Experiment::move);
+            }
         }
         Optional<Conclusion.PassingRun> passing =
                 unswitched.or(() -> experiments.stream().findFirst().map(Experiment::nearest));
@@ -168,7 +176,7 @@ public final class Investigation {
     private Optional<Conclusion.PassingRun> removeLastSwitch() {
         Reruns.Rerun without = switchLines.isEmpty()
                 ? Reruns.Rerun.unknown()
-                : reruns.replacing(switchLines.get(switchLines.size() - 1), List.of());
+                : reruns.replacing(Detail.EVENTS, switchLines.get(switchLines.size() - 1), List.of());
         if (!without.passes()) {
             return Optional.empty();
         }

@@ -34,7 +34,7 @@ public final class RestartedState {
             return Optional.empty();
         }
         StateWatch survey = new StateWatch(failing, ImmutableSet.of());
-        if (!survey.perform(reruns::with).fails()) {
+        if (!survey.perform(probes -> reruns.with(Reruns.Detail.RESULT, probes)).fails()) {
             return Optional.empty();
         }
         for (StateLoss loss : candidates(survey.losses())) {
@@ -42,7 +42,9 @@ public final class RestartedState {
                 continue;
             }
             StateWatch keeping = new StateWatch(failing, ImmutableSet.of(loss.variable()));
-            if (keeping.perform(reruns::with).passes() && !keeping.carried().isEmpty()) {
+            if (keeping.perform(probes -> reruns.with(Reruns.Detail.RESULT, probes))
+                            .passes()
+                    && !keeping.carried().isEmpty()) {
                 return Optional.of(describe(loss, failing.nameOf(loss.variable().machine())));
             }
         }

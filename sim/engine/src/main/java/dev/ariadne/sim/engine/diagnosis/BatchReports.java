@@ -70,6 +70,9 @@ public final class BatchReports {
                 .inBatch(others, deadline)
                 .until(end);
         FirstReport begun = first.get(failed);
+        if (begun != null) {
+            diagnoser.reusing(begun.runs());
+        }
         Optional<TracedRun> traced = begun != null
                         && (failed.isCostly()
                                 || begun.shrunk().source() == Shrunk.Source.BRIEF

@@ -10,6 +10,8 @@ import dev.ariadne.sim.engine.report.FirstRun;
 import dev.ariadne.sim.engine.report.Nondeterminism;
 import dev.ariadne.sim.engine.report.TracedRun;
 import dev.ariadne.sim.engine.run.FindingId;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.PerformedRuns;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Hung;
@@ -33,7 +35,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultHistory;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
@@ -44,7 +45,6 @@ import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,6 +70,7 @@ public final class Diagnoser {
     private final long shrinkBudget;
     private final int inevitabilityRuns;
     private final int threads;
+    private PerformedRuns runs;
     private boolean isFlaky;
     private boolean isFirstReport;
     private boolean mayLoadClasses = true;
@@ -83,6 +84,7 @@ public final class Diagnoser {
     public Diagnoser(Runner runner, long shrinkBudget, Options options) {
         this.runner = runner;
         this.options = options;
+        runs = new PerformedRuns(runner);
         this.shrinkBudget = shrinkBudget;
         inevitabilityRuns = options.inevitabilityRuns();
         threads = options.threads();
@@ -118,6 +120,12 @@ public final class Diagnoser {
         return this;
     }
 
+    /** Lets the experiments use the runs of a first report. */
+    Diagnoser reusing(PerformedRuns earlier) {
+        runs = earlier;
+        return this;
+    }
+
     /** Omits the experiments that load all classes again, unless the failure needs no fault and only its thread switches can explain it. */
     Diagnoser withLoadedClasses() {
         mayLoadClasses = false;
@@ -133,7 +141,7 @@ public final class Diagnoser {
     Diagnosis ofBatch(RunResult inBatch, SimilarFailures similar) {
         return runner.withPurpose(
                 PURPOSE,
-                () -> diagnoseBriefPlan(inBatch, stemOf(inBatch), similar)
+                () -> diagnoseBriefPlan(inBatch, OutputFolder.stemOf(inBatch), similar)
                         .orElseGet(() -> repeatAndDiagnose(inBatch, similar)));
     }
 
@@ -180,24 +188,15 @@ public final class Diagnoser {
         return runner.withPurpose(PURPOSE, () -> ofRun(failed, new SimilarFailures()));
     }
 
-    /** Returns the common prefix of the names of a failure's files. */
-    public static String stemOf(RunResult failed) {
-        Plan plan = failed.given();
-        return failed.seed()
-                + (plan == null
-                        ? ""
-                        : "-"
-                                + HexFormat.of().toHexDigits((short)
-                                        PlanText.write(plan).hashCode()));
-    }
-
     /** No seed reproduces a run that a strategy has derived from another, so its replay command names a plan file. */
     private ReplayLine replayOf(RunResult failed) {
-        return failed.given() == null ? runner.replay.with(SimOption.SEED, stemOf(failed)) : withPlan(stemOf(failed));
+        return failed.given() == null
+                ? runner.replay.with(SimOption.SEED, OutputFolder.stemOf(failed))
+                : withPlan(OutputFolder.stemOf(failed));
     }
 
     private Diagnosis ofRun(RunResult failed, SimilarFailures similar) {
-        String stem = stemOf(failed);
+        String stem = OutputFolder.stemOf(failed);
         if (failed.given() != null) {
             runner.folder.write(stem + ".plan", PlanText.write(runner.plans().toSave(failed)));
         }
@@ -208,13 +207,13 @@ public final class Diagnoser {
     /** Continues from the smallest run of a {@link FirstReport} and its traced repetition. */
     Diagnosis resume(Ended whole, Shrunk first, TracedRun traced, SimilarFailures similar) {
         return runner.withPurpose(PURPOSE, () -> {
-            String stem = stemOf(whole);
+            String stem = OutputFolder.stemOf(whole);
             Variants variants = mayLoadClasses ? newVariants() : newVariants().withoutProbes();
             Shrunk shrunk = FaultShrinking.resume(forShrinking(variants, FAULTS_PERCENT), whole, first);
             boolean isLate = lastRun.hasPassed();
             shrunk = isLate ? first : shrunk;
             boolean isShown = isLate || (shrunk.run().isSameRun(traced.result()) && !SecondRun.isRequested(options));
-            TracedRun shown = isShown ? traced : trace(FaultShrinking.resolveSteps(runner, shrunk), stem);
+            TracedRun shown = isShown ? traced : trace(FaultShrinking.resolveSteps(runs, shrunk), stem);
             Examined examined = Examined.of(
                     shrunk, commandOf(shrunk, whole, stem, replayOf(whole)), shown, Optional.empty(), variants);
             return withSimilar(finish(whole, examined, stem, variants), whole, similar, variants);
@@ -255,7 +254,7 @@ public final class Diagnoser {
 
     /** Describes the traced repetition of a shrunk run, without further runs. */
     Diagnosis describe(RunResult whole, Shrunk shrunk, TracedRun traced) {
-        String stem = stemOf(whole);
+        String stem = OutputFolder.stemOf(whole);
         ReplayLine replay = commandOf(shrunk, whole, stem, replayOf(whole));
         return describe(
                         whole,
@@ -275,7 +274,7 @@ public final class Diagnoser {
         // In a debugger, each further run would stop at the user's breakpoints again.
         boolean isOptional = Jdwp.isLoaded() || !runner.plans().allowExperiments();
         return new Variants(
-                        runner,
+                        runs,
                         RunBudget.of(
                                 isOptional || shrinkBudget > 0 ? shrinkBudget : options.shrinkBudget(true), deadline))
                 .avoiding(otherFindings);
@@ -297,7 +296,7 @@ public final class Diagnoser {
         int percent = Simulator.of(whole.sim()).hasMachines() ? FAULTS_PERCENT : WITHOUT_MACHINES_PERCENT;
         Ended start = replayed == null ? RacePlans.withOwnLearning(forShrinking(variants, percent), whole) : whole;
         Shrunk shrunk = FaultShrinking.shrink(forShrinking(variants, percent), start, threads);
-        shrunk = deadline.hasPassed() ? shrunk : FaultShrinking.resolveSteps(runner, shrunk);
+        shrunk = deadline.hasPassed() ? shrunk : FaultShrinking.resolveSteps(runs, shrunk);
         if (replayed == null && lastRun.hasPassed()) {
             Diagnosis untraced = Diagnosis.of(whole, stem, command)
                     .withRemark(
@@ -378,8 +377,12 @@ public final class Diagnoser {
     }
 
     private TracedRun trace(Shrunk shrunk, String stem) {
-        TracedRun traced =
-                TracedRun.saved(runner, shrunk.run().seed(), shrunk.run().given(), stem);
+        Ended run = shrunk.run();
+        // The trace of an event-driven run can have millions of lines, so it goes directly to its file.
+        TracedRun traced = run.work() == 0
+                ? TracedRun.saved(runner, run.seed(), run.given(), stem)
+                : TracedRun.saved(
+                        runner, runs.repetitionOf(run).orElseGet(() -> runs.traced(run.seed(), run.given())), stem);
         SecondRun.addTo(traced, runner, options);
         return traced;
     }

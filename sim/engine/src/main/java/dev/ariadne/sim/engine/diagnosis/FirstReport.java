@@ -2,6 +2,8 @@ package dev.ariadne.sim.engine.diagnosis;
 
 import dev.ariadne.sim.engine.report.FailureReport;
 import dev.ariadne.sim.engine.report.TracedRun;
+import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.PerformedRuns;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
@@ -18,7 +20,6 @@ import dev.ariadne.sim.text.Console;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,10 @@ final class FirstReport {
         shrunk = Shrunk.not(whole);
     }
 
+    PerformedRuns runs() {
+        return variants.runs;
+    }
+
     Shrunk shrunk() {
         return shrunk;
     }
@@ -68,7 +73,7 @@ final class FirstReport {
             hasBegun = true;
             runner.withPurpose(Diagnoser.PURPOSE, this::writeAndShrink)
                     .ifPresent(any -> Console.println(
-                            "  First report: " + runner.folder.pathOf(Diagnoser.stemOf(whole) + ".txt")));
+                            "  First report: " + runner.folder.pathOf(OutputFolder.stemOf(whole) + ".txt")));
         }
     }
 
@@ -101,8 +106,10 @@ final class FirstReport {
             return;
         }
         Ended run = shrunk.run();
-        TracedRun again = TracedRun.savedIf(run::isSameRun, runner, run.seed(), plan, Diagnoser.stemOf(whole));
-        traced = run.isSameRun(again.result()) ? again : traced;
+        PerformedRuns.Traced again = variants.runs.traced(run.seed(), plan);
+        if (run.isSameRun(again.result())) {
+            traced = TracedRun.saved(runner, again, OutputFolder.stemOf(whole));
+        }
     }
 
     /**
@@ -132,20 +139,17 @@ final class FirstReport {
 
     /** A trace makes a run slower, so only the runs that can supply the first files have one. */
     private boolean fails(Plan plan, RunBudget budget) {
-        Predicate<RunResult> showsFailure = run -> run instanceof Ended
-                && variants.failsLike(run, whole)
-                && plan.faults().containsAll(run.plan().faults());
-        TracedRun shown = traced == null
-                ? TracedRun.savedIf(showsFailure, runner, plan.seed(), plan, Diagnoser.stemOf(whole))
-                : null;
-        RunResult run = shown == null ? runner.run(plan.seed(), plan) : shown.result();
-        budget.charge(run);
-        if (!showsFailure.test(run)) {
+        PerformedRuns.Traced shown = traced == null ? variants.runs.traced(plan.seed(), plan) : null;
+        RunResult run = shown == null ? variants.runs.result(plan) : shown.result();
+        budget.charge(run, /* isTraced= */ shown != null);
+        if (!(run instanceof Ended ended)
+                || !variants.failsLike(run, whole)
+                || !plan.faults().containsAll(run.plan().faults())) {
             return false;
         }
-        shrunk = Shrunk.not(run.asEnded());
+        shrunk = Shrunk.not(ended);
         if (shown != null) {
-            traced = shown;
+            traced = TracedRun.saved(runner, shown, OutputFolder.stemOf(whole));
             write();
         }
         return true;

@@ -6,6 +6,7 @@ import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.engine.batch.BatchSettings;
 import dev.ariadne.sim.engine.batch.EffectsFiles;
 import dev.ariadne.sim.engine.batch.FindingLines;
+import dev.ariadne.sim.engine.batch.SavedReports;
 import dev.ariadne.sim.engine.batch.SeedBatch;
 import dev.ariadne.sim.engine.batch.TestPart;
 import dev.ariadne.sim.engine.batch.TestResults;
@@ -79,6 +80,7 @@ public final class TestParts {
     private final Diagnoser diagnoser;
 
     private final Acceptance acceptance;
+    private final SavedReports savedReports;
 
     /** @param testClass the class next to which the test's resources are */
     public TestParts(Runner runner, Options options, Class<?> testClass) {
@@ -89,6 +91,7 @@ public final class TestParts {
         folder = runner.folder;
         runner.saveEffectsIn(new EffectsFiles(runner, options));
         kept = new KeptPlans(runner);
+        savedReports = new SavedReports(runner, options);
         acceptance = options.get(SimOption.PLAN)
                 .map(file -> Acceptance.ofReplay(runner, options, options.plan(SimOption.PLAN, file)))
                 .orElseGet(() -> Acceptance.ofSearch(runner, options));
@@ -132,17 +135,25 @@ public final class TestParts {
     private void replaySeed(long seed, @Nullable String faults) {
         String stem = Long.toString(seed);
         ReplayLine command = replay.with(SimOption.SEED, stem);
-        Plan plan = null;
-        if (faults != null) {
-            Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
-            checkFirstRun(runs.first(), runs.later());
-            plan = runs.later() instanceof Ended whole ? whole.plan() : null;
-        }
+        Plan plan = faults == null
+                ? null
+                : savedReports
+                        .planOf(seed, faults)
+                        .or(() -> selectFaults(seed, faults))
+                        .orElse(null);
         if (plan != null && faults != null) {
-            plan = FaultSelection.apply("-Dsim.faults", faults, plan);
             command = command.with(SimOption.FAULTS, faults);
         }
         replayRequested(seed, plan, stem, command, kept.find(stem));
+    }
+
+    /** Returns nothing if the whole seed hangs. */
+    private Optional<Plan> selectFaults(long seed, String faults) {
+        Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
+        checkFirstRun(runs.first(), runs.later());
+        return runs.later() instanceof Ended whole
+                ? Optional.of(FaultSelection.apply("-Dsim.faults", faults, whole.plan()))
+                : Optional.empty();
     }
 
     private void replayFile(String file) {
@@ -202,11 +213,16 @@ public final class TestParts {
         Supplier<TracedRun> run = () -> debugger.watch(() -> TracedRun.saved(runner, seed, plan, stem));
         Warmed<TracedRun> runs = plan != null && RunSpec.replaysWithoutWarmUp(plan) && !debugger.isRequested()
                 ? new Warmed<>(null, withoutWarmUp(run))
-                : warmed(seed, plan, run);
+                : runner.isolating(() -> {
+                    RunResult first = runner.warmUp(seed, plan);
+                    Optional.ofNullable(first).ifPresent(this::throwSavedReport);
+                    return new Warmed<>(first, run.get());
+                });
         TracedRun traced = runs.later();
         RunResult result = traced.result();
         checkFirstRun(runs.first(), result);
         result.abortIfSkipped();
+        throwSavedReport(result);
         debugger.complete(traced, stem);
         if (result instanceof Ended) {
             SecondRun.addTo(traced, runner, options);
@@ -217,12 +233,13 @@ public final class TestParts {
         if (!(results.verdict(Demand.REPLAY) instanceof TestVerdict.Passed) || !(result instanceof Ended ended)) {
             Console.println(FailureReport.notice(result, folder.test()));
             Diagnosis diagnosis = diagnoser.ofReplay(traced, stem, command);
-            throw FailureReport.publish(
-                            file.isPresent() && diagnosis.failed().isSameRun(result)
-                                    ? diagnosis.withField(KeptPlans.LABEL, kept.command(file.get()))
-                                    : kept.addTo(diagnosis, 0, 0),
-                            runner)
-                    .followedBy(FindingLines.objections(findings));
+            SimFailure report = FailureReport.publish(
+                    file.isPresent() && diagnosis.failed().isSameRun(result)
+                            ? diagnosis.withField(KeptPlans.LABEL, kept.command(file.get()))
+                            : kept.addTo(diagnosis, 0, 0),
+                    runner);
+            savedReports.save(diagnosis, report);
+            throw report.followedBy(FindingLines.objections(findings));
         }
         PageFiles.write(traced, folder, stem, command);
         Sim sim = ended.sim();
@@ -255,6 +272,18 @@ public final class TestParts {
                         FindingLines.ofOneRun(findings).lines())
                 .forEach(line -> Console.println("  " + line));
         return sim;
+    }
+
+    /** Has no effect unless the run fails the test and has a saved report. */
+    private void throwSavedReport(RunResult run) {
+        if (!(run instanceof Failed) || acceptance.acceptsFailureOf(run)) {
+            return;
+        }
+        savedReports.reportOf(run).ifPresent(report -> {
+            TestResults results = new TestResults(runner, acceptance, "run");
+            results.add(RunSpec.ofSeed(run.seed()), run);
+            throw report.followedBy(FindingLines.objections(results.findings));
+        });
     }
 
     private List<String> describeMissed(List<TimedFault> missed, TracedRun run, String file) {

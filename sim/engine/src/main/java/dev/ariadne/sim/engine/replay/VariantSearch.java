@@ -18,7 +18,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.RunSpec;
-import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +85,7 @@ record VariantSearch(Runner runner, Options options, Acceptance acceptance) {
 
     /** Diagnoses a failed run, and keeps its plan together with the numbers of seeds and runs that a verification needs. */
     SimFailure report(RunResult run, Deadline deadline, long randomSeeds, long batchRuns) {
-        Console.println(FailureReport.notice(run, runner.folder.test()));
+        FailureReport.announce(run, runner);
         Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)
                 .inBatch(acceptance.entries(), deadline)
                 .until(deadline)

@@ -14,6 +14,7 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Console;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
@@ -82,6 +83,16 @@ public final class FailureReport {
                         .with("Report", folder.pathOf(diagnosis.stem() + ".txt"))
                         .lines(),
                 null);
+    }
+
+    /** Prints a failure and its replay command at once, and writes its logs, because its report takes many more runs. */
+    public static void announce(RunResult failed, Runner runner) {
+        Console.println(notice(failed, runner.folder.test()));
+        Optional<String> logs = failed instanceof Ended ended
+                ? TracedRun.saveLogs(ended, runner.folder, OutputFolder.stemOf(failed))
+                : Optional.empty();
+        Console.println(logs.map(files -> "  Its logs: " + files).orElse("") + "  To replay it now: "
+                + runner.command(failed, null));
     }
 
     /** Returns the line that announces a failure before its report is ready. */

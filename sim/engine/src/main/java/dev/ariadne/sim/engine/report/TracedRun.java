@@ -2,6 +2,7 @@ package dev.ariadne.sim.engine.report;
 
 import dev.ariadne.sim.engine.run.DebuggedJvm;
 import dev.ariadne.sim.engine.run.OutputFolder;
+import dev.ariadne.sim.engine.run.PerformedRuns;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.RunResult.Failed;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,10 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         DebuggedJvm.watch(chronicle);
         Trace trace = new Trace(lines, chronicle);
         trace.watch(event -> watcher.accept(event, chronicle));
-        RunResult result = runner.runTraced(seed, plan, trace);
+        return of(runner, runner.runTraced(seed, plan, trace), chronicle);
+    }
+
+    private static TracedRun of(Runner runner, RunResult result, Chronicle chronicle) {
         String invariant =
                 result instanceof Failed ? runner.invariant(result.violation().check()) : "";
         String setup = result instanceof Ended ended
@@ -70,7 +73,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
                 : "";
         Page page = new Page(
                 result.headline(),
-                (invariant + " " + runner.folder.test()).strip() + ", seed " + seed + setup,
+                (invariant + " " + runner.folder.test()).strip() + ", seed " + result.seed() + setup,
                 chronicle);
         if (result instanceof Ended ended) {
             page.withNotes(ended.sim().warnings());
@@ -102,16 +105,11 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         }
     }
 
-    /** Like {@link #saved}, but leaves the folder unchanged unless the result is wanted. */
-    public static TracedRun savedIf(
-            Predicate<RunResult> isWanted, Runner runner, long seed, @Nullable Plan plan, String stem) {
-        List<String> lines = new ArrayList<>();
-        TracedRun run = of(runner, seed, plan, lines::add);
-        if (!isWanted.test(run.result)) {
-            return run;
-        }
+    /** Writes the same files for a run that has been performed. */
+    public static TracedRun saved(Runner runner, PerformedRuns.Traced performed, String stem) {
+        TracedRun run = of(runner, performed.result(), performed.chronicle());
         try (TraceFile file = runner.folder.trace(stem + ".trace")) {
-            lines.forEach(file::add);
+            performed.lines().forEach(file::add);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

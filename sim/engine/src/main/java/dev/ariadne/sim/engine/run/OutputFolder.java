@@ -70,6 +70,17 @@ public record OutputFolder(String test, Path folder, Path base, String scope, Li
         return new OutputFolder(test, folder, base, path.isEmpty() ? name : path + ":" + name, inputs);
     }
 
+    /** Returns the common prefix of the names of a failure's files. */
+    public static String stemOf(RunResult failed) {
+        Plan plan = failed.given();
+        return failed.seed()
+                + (plan == null
+                        ? ""
+                        : "-"
+                                + HexFormat.of().toHexDigits((short)
+                                        PlanText.write(plan).hashCode()));
+    }
+
     /** Deletes the files of earlier runs. */
     public void clear() {
         if (!Files.isDirectory(folder)) {

@@ -187,6 +187,13 @@ public sealed interface RunResult {
         return this instanceof Ended run && Simulator.of(run.sim()).costs().isCostly();
     }
 
+    /** Returns the work of the run's machines in the unit of {@link Costs}. */
+    default long work() {
+        return this instanceof Ended run && Simulator.of(run.sim()).hasMachines()
+                ? Simulator.of(run.sim()).work()
+                : 0;
+    }
+
     default @Nullable FailureKind kind() {
         SeedFailure failure = failure();
         return failure == null ? null : FailureKind.of(failure);

@@ -115,6 +115,7 @@ public final class OptionCheck {
                                 || option == SimOption.PLAN
                                 || option == SimOption.SHRINK
                                 || DEADLINES.contains(option))))
+                .filter(option -> !(kind == TestKind.PROPERTY && DEADLINES.contains(option)))
                 .filter(option -> !(runsExistingTests && option.scope == Scope.EXISTING_TESTS))
                 .filter(option -> options.get(option).isPresent())
                 .map(option -> option + " has no effect on the tests that run with " + kind.label + ". It applies to "

@@ -7,6 +7,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +40,11 @@ public final class AnchoredShrinker {
         List<TimedFault> left = shrunk.run().faultsBeforeFailure();
         boolean hasShifted = !left.equals(
                 failed.faultsBeforeFailure().stream().limit(left.size()).toList());
-        Variants.Run run =
-                hasShifted || left.size() > 1 ? variants.run(shrunk.run().plan()) : null;
+        Variants.Run run = hasShifted || left.size() > 1 ? variants.traced(shrunk.run()) : null;
         if (run == null || !variants.failsLike(run.result(), failed)) {
             return shrunk;
         }
-        Variants.Run original = hasShifted ? variants.run(failed.plan()) : null;
+        Variants.Run original = hasShifted ? variants.traced(failed) : null;
         if (original == null
                 || !variants.failsLike(original.result(), failed)
                 || left.stream().allMatch(fault -> hitsSameCode(fault, run, original))) {
@@ -68,7 +68,7 @@ public final class AnchoredShrinker {
         if (faults.size() < 2) {
             return run;
         }
-        Variants.Run calm = variants.run(with(run, List.of()));
+        Variants.Run calm = variants.traced(with(run, List.of()));
         for (TimedFault fault : Lists.reverse(faults)) {
             Variants.Run alone = calm == null ? null : addLast(run, calm, fault);
             if (alone != null) {
@@ -99,7 +99,7 @@ public final class AnchoredShrinker {
     private Variants.@Nullable Run keepOnly(Variants.Run original, List<TimedFault> faults) {
         List<TimedFault> placed = new ArrayList<>();
         for (TimedFault fault : faults) {
-            Variants.Run partial = variants.run(with(original, placed));
+            Variants.Run partial = variants.traced(with(original, placed));
             if (partial == null) {
                 return null;
             } else if (placed.size() == faults.size() - 1) {
@@ -117,12 +117,13 @@ public final class AnchoredShrinker {
             List<TimedFault> faults =
                     new ArrayList<>(Switches.otherFaults(partial.result().plan()));
             faults.add(moved);
-            Variants.Run run = variants.run(with(original, faults));
+            Ended run = variants.failingLike(failed, with(original, faults));
             if (run != null
-                    && variants.failsLike(run.result(), failed)
-                    && run.result().plan().faults().containsAll(faults)
-                    && run.result().faultsBeforeFailure().size() <= faults.size()) {
-                return run;
+                    && run.plan().faults().containsAll(faults)
+                    && run.faultsBeforeFailure().size() <= faults.size()) {
+                // Without the budget for its trace, the run is still smaller, but shrinks no further.
+                Variants.Run traced = variants.traced(run);
+                return new Variants.Run(run, traced == null ? new Chronicle() : traced.chronicle());
             }
         }
         return null;

@@ -16,7 +16,6 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.workload.checks.Symptoms.Symptom;
 import dev.ariadne.sim.workload.load.Turns;
-import dev.ariadne.sim.world.Trace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +125,7 @@ public final class BriefPlans {
 
     /** A test can require more operations than a brief load has. Its brief plan would then fail even after a fix. */
     private boolean passesWithoutFaults(Ended brief) {
-        Ended calm = variants.perform(brief.plan().withFaults(List.of()), new Trace());
+        Ended calm = variants.perform(brief.plan().withFaults(List.of()));
         return calm != null && Variants.passes(calm, whole);
     }
 }

@@ -6,7 +6,6 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Switch;
-import dev.ariadne.sim.world.Trace;
 import java.util.List;
 
 /**
@@ -24,7 +23,7 @@ final class DecisiveRound {
         int high = rounds;
         // Most failures happen in the round that causes them, so the bisection begins just before the last round.
         for (int middle = high - 1; high - low > 1; middle = (low + high) / 2) {
-            Ended run = variants.perform(withRandomRounds(failed.plan(), middle), new Trace());
+            Ended run = variants.perform(withRandomRounds(failed.plan(), middle));
             if (run == null) {
                 return List.of();
             } else if (variants.failsLike(run, failed)) {

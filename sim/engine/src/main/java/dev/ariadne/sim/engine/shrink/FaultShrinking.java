@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.shrink;
 
+import dev.ariadne.sim.engine.run.PerformedRuns;
 import dev.ariadne.sim.engine.run.RunResult;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
@@ -76,11 +77,13 @@ public final class FaultShrinking {
                         : AnchoredShrinker.improve(variants.share(40), whole, shrunk));
     }
 
-    /** The sweep's lines follow a role from machine to machine, which helps shrinking. A report needs the machines that they have hit. */
-    public static Shrunk resolveSteps(Runner runner, Shrunk shrunk) {
+    /** The sweep's lines follow a role from machine to machine, which helps shrinking. A report needs the machines that they have hit, and the trace of that plan. */
+    public static Shrunk resolveSteps(PerformedRuns runs, Shrunk shrunk) {
         Ended run = shrunk.run();
         Plan resolved = run.sim().nemesis().history().resolve(run.plan());
-        RunResult same = resolved.equals(run.plan()) ? run : runner.run(run.seed(), resolved);
+        RunResult same = resolved.equals(run.plan())
+                ? run
+                : runs.traced(run.seed(), resolved).result();
         return same instanceof Ended ended && !same.equals(run) && same.isSameRun(run)
                 ? new Shrunk(ended, shrunk.isMinimal(), shrunk.otherFailures(), shrunk.source())
                 : shrunk;

@@ -8,7 +8,6 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.SiteCoverage;
-import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +33,7 @@ final class LateThread {
         for (SiteCoverage site :
                 Lists.reverse(ownSites(failed)).stream().limit(CANDIDATES_MAX).toList()) {
             TimedFault headStart = hold(site, site.passes(), HEAD_START_NANOS);
-            Ended passing = variants.perform(Switches.withOnly(failed.plan(), List.of(headStart)), new Trace());
+            Ended passing = variants.perform(Switches.withOnly(failed.plan(), List.of(headStart)));
             if (passing != null && passing.hasPassed()) {
                 return delayLateStep(variants, failed, headStart, passing);
             }

@@ -2,7 +2,6 @@ package dev.ariadne.sim.engine.shrink;
 
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.engine.run.RunResult.Ended;
-import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.HistoryHarness;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.SwitchPasses;
@@ -15,7 +14,6 @@ import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.schedule.Switch;
 import dev.ariadne.sim.world.Reseed;
-import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -107,7 +105,7 @@ final class OperationShrinker {
 
     private boolean failsWith(List<TimedOperation> operations) {
         Plan plan = withOnly(operations);
-        Ended counting = variants.perform(plan, Trace.withCheckpoints(Fingerprint.EVERY));
+        Ended counting = variants.perform(plan);
         if (counting == null) {
             return false;
         } else if (variants.failsLike(counting, failed)) {

@@ -135,7 +135,7 @@ public final class PlanShrinker implements Plans.Reduction {
     public Plan minimize(Plan start, UnaryOperator<Plan> complete, int threadsMax) {
         Map<Plan, RunResult> finished = new ConcurrentHashMap<>();
         Predicate<Plan> isUseful = part -> {
-            RunResult run = runner.trial(complete.apply(part), failedAt);
+            RunResult run = variants.runs.trial(complete.apply(part), failedAt);
             if (run != null) {
                 finished.put(part, run);
             }
@@ -206,7 +206,7 @@ public final class PlanShrinker implements Plans.Reduction {
     /** Runs one trial, and returns whether it shows the failure. Returns false without running it if a limit is reached. */
     @Override
     public boolean fails(Plan plan) {
-        return hasBudget() && showsFailure(plan, runner.trial(plan, failedAt));
+        return hasBudget() && showsFailure(plan, variants.runs.trial(plan, failedAt));
     }
 
     private boolean hasBudget() {
@@ -220,7 +220,7 @@ public final class PlanShrinker implements Plans.Reduction {
 
     /** Only the requested runs are charged, so the result does not depend on the number of threads. */
     private boolean showsFailure(Plan plan, @Nullable RunResult trial) {
-        budget.charge(trial == null ? smallest : trial);
+        budget.charge(trial == null ? smallest : trial, /* isTraced= */ false);
         // A test that injects its own plan and reports it with Sim.planned ignores the plan that it is given.
         if (!(trial instanceof Ended ended)
                 || !plan.faults().containsAll(trial.plan().faults())) {

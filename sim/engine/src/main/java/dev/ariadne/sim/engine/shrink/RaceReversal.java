@@ -33,7 +33,7 @@ public final class RaceReversal implements Races.Reversal {
 
     /** Traces a run with a planned schedule, and finds its race. Returns nothing if the budget is used up. */
     public static Optional<Cause> examine(Variants variants, Ended failed) {
-        return Optional.ofNullable(variants.run(failed.plan()))
+        return Optional.ofNullable(variants.traced(failed))
                 .flatMap(run -> Races.find(run.chronicle(), new RaceReversal(variants, failed)));
     }
 
@@ -99,11 +99,9 @@ public final class RaceReversal implements Races.Reversal {
 
     private boolean passesWithout(Class<? extends Fault> kind) {
         Plan plan = failed.plan();
-        Ended run = variants.perform(
-                plan.withFaults(plan.faults().stream()
-                        .filter(line -> !kind.isInstance(line.fault()))
-                        .toList()),
-                new Trace());
+        Ended run = variants.perform(plan.withFaults(plan.faults().stream()
+                .filter(line -> !kind.isInstance(line.fault()))
+                .toList()));
         return run != null && Variants.passes(run, failed);
     }
 

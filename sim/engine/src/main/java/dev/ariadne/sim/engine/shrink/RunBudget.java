@@ -49,12 +49,16 @@ public final class RunBudget {
     }
 
     public boolean isOver() {
-        return left <= 0 || deadline.hasPassed();
+        return left <= 0 || isLate();
+    }
+
+    boolean isLate() {
+        return deadline.hasPassed();
     }
 
     /** Deducts the cost of a run. A run that has hung ends the stage, because the next one could hang too. */
-    public void charge(RunResult run) {
-        int factor = run.trace().keepsActivities() ? TRACED_FACTOR : 1;
+    public void charge(RunResult run, boolean isTraced) {
+        int factor = isTraced ? TRACED_FACTOR : 1;
         long cost = run instanceof Ended ended
                 ? Math.min(
                         costMax, (EVENTS_PER_RUN + factor * ended.sim().world().steps()) * ended.eventCost())

@@ -93,7 +93,7 @@ public final class ScheduleShrinker {
         if (faults.isEmpty()) {
             return false;
         }
-        Variants.Run traced = variants.run(run.plan());
+        Variants.Run traced = variants.traced(run);
         return traced == null
                 || traced.chronicle().activities().stream()
                         .filter(step -> step.kind().isOfSchedule() && step.kind() != Activity.Kind.STEP)

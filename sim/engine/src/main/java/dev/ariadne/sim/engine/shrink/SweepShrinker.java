@@ -39,7 +39,7 @@ public final class SweepShrinker implements RunSource {
         SweepShrinker search = new SweepShrinker(failed);
         RunBudget budget = variants.budget.share(80); // the rest is for shrinking the result
         new Search(variants.runner, search, variants.runner.hang, (spec, run) -> {
-                    budget.charge(run);
+                    budget.charge(run, /* isTraced= */ false);
                     search.found = run instanceof Ended ended && variants.failsLike(run, failed) ? ended : null;
                     return search.found == null && !budget.isOver();
                 })

@@ -5,7 +5,6 @@ import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.world.Reseed;
-import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variation;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +67,7 @@ public final class VariationShrinker {
         int confirmed = -1; // the run itself confirms nothing, because the search has selected it for its failure
         for (int salt = 0; salt <= CONTROLS_MAX && confirmed < CONFIRMATIONS; salt++) {
             Plan plan = salt == 0 ? failed.plan() : failed.plan().withReseeds(List.of(new Reseed(1, salt)));
-            Ended regular = variants.perform(without(plan, List.of(variation)), new Trace());
+            Ended regular = variants.perform(without(plan, List.of(variation)));
             if (regular == null || !Variants.passes(regular, failed)) {
                 return false;
             }

@@ -13,6 +13,7 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.KeptData;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,6 +28,8 @@ class InvestigationTest {
     private static final int SERVER = 2;
     private static final TimedFault RESET = new TimedFault(4 * MILLI + 500, new Fault.Reset(CLIENT, SERVER));
 
+    private final List<Reruns.Detail> details = new ArrayList<>();
+    private boolean areRunsSlow;
     private boolean anyChangeRemovesFailure;
 
     private static void add(Trace trace, long millis, int machine, Kind kind, String target, long id, String text) {
@@ -97,18 +100,29 @@ class InvestigationTest {
             Chronicle failing, TimedFault fault, Predicate<TimedFault> fails, Predicate<KeptData> passes) {
         Reruns reruns = new Reruns() {
             @Override
-            public Rerun with(UnaryOperator<Trace> settings) {
+            public Rerun with(Detail detail, UnaryOperator<Trace> settings) {
                 return result(!passes.test(settings.apply(new Trace()).keptData()));
             }
 
             @Override
-            public Rerun replacing(TimedFault line, List<TimedFault> replacement) {
+            public Rerun replacing(Detail detail, TimedFault line, List<TimedFault> replacement) {
+                details.add(detail);
                 return result(replacement.stream().anyMatch(fails));
             }
 
             @Override
             public boolean failsWithOtherChoicesAfter(long time) {
                 return !anyChangeRemovesFailure;
+            }
+
+            @Override
+            public Optional<Chronicle> eventsOf(TimedFault line, TimedFault replacement) {
+                return Optional.of(run(false));
+            }
+
+            @Override
+            public boolean areSlow() {
+                return areRunsSlow;
             }
 
             private Rerun result(boolean isFailure) {
@@ -124,6 +138,20 @@ class InvestigationTest {
 
     private Conclusion investigate(TimedFault fault, Predicate<TimedFault> fails) {
         return investigate(run(true), fault, fails, kept -> false);
+    }
+
+    @Test
+    void slow_runs_end_with_the_cause_and_only_the_run_without_the_fault_is_traced() {
+        areRunsSlow = true;
+        assertThat(investigate(RESET, fault -> fault.at() > 3 * MILLI).cause()).isPresent();
+        assertThat(details).containsExactly(Reruns.Detail.EVENTS, Reruns.Detail.RESULT, Reruns.Detail.RESULT);
+    }
+
+    @Test
+    void slow_runs_without_a_cause_are_varied_as_outlines() {
+        areRunsSlow = true;
+        assertThat(investigate(RESET, fault -> true).cause()).isEmpty();
+        assertThat(details).containsOnlyOnce(Reruns.Detail.EVENTS).contains(Reruns.Detail.OUTLINE);
     }
 
     @Test

@@ -144,7 +144,7 @@ class PlanShrinkerTest {
     private static int spend(RunBudget budget, RunResult run) {
         int count = 0;
         for (; !budget.isOver(); count++) {
-            budget.charge(run);
+            budget.charge(run, false);
         }
         return count;
     }
