@@ -83,6 +83,11 @@ public final class Machines {
         return Objects.requireNonNull(listener);
     }
 
+    /** Sets the action that follows each success of an operation in a {@code Recorder}. */
+    public void onRecordedSuccess(Runnable action) {
+        recorded.onSuccess = action;
+    }
+
     public RecordedCounts recordedCounts() {
         return recorded.counts();
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,10 @@ public final class Schedule {
     private long longestHoldNanos = DEFAULT_LONGEST_HOLD.toNanos();
     private long planEnd = Long.MAX_VALUE;
     Runnable afterInitializer = () -> {};
+
+    /** Returns whether an idle timer thread may oversleep, and records that in the run's plan. */
+    public BooleanSupplier mergesTicks = () -> false;
+
     private boolean isCalm;
     private boolean hasPlannedHold;
     private boolean holdsAtAccessSite;

@@ -11,7 +11,6 @@ import dev.ariadne.sim.hook.UsedObjects;
 import dev.ariadne.sim.hook.thread.LoopHooks;
 import dev.ariadne.sim.hook.thread.ThreadHooks;
 import dev.ariadne.sim.process.ThreadedHost;
-import dev.ariadne.sim.race.StaleRead;
 import dev.ariadne.sim.race.ThreadEvents;
 import dev.ariadne.sim.race.ThreadMemory;
 import dev.ariadne.sim.schedule.SiteCoverage.Use;
@@ -94,40 +93,13 @@ public final class SimThread extends ProcessGuest {
         listener = observer == null ? null : new TraceListener(this, observer);
         draws = threads.host.draws("thread.draws." + number);
         events = threads.schedule.eventsOf(new ThreadEvents.Identity(
-                threads.process, thread.getName(), threads.owner.runsTestCode(), new Reader()));
+                threads.process, thread.getName(), threads.owner.runsTestCode(), new MemoryOwner(this)));
         races = events;
         memory = events == null ? null : events.memory;
         memoryListener = memory;
         execution = new Execution(this);
         computation = new Computation(this, threads);
         inside = isCarried(); // until it begins
-    }
-
-    private final class Reader implements ThreadMemory.Owner {
-        @Override
-        public long now() {
-            return threads.host.worldNow();
-        }
-
-        @Override
-        public boolean isAlone() {
-            return !threads.areSeveral();
-        }
-
-        @Override
-        public boolean choosesToFail(CodeSite code) {
-            return passes.choosesToFail(code);
-        }
-
-        @Override
-        public @Nullable Runnable holdAtLatestSite() {
-            return threads.accesses == null ? null : threads.accesses.holdAtLatestSite(SimThread.this);
-        }
-
-        @Override
-        public boolean choosesToMiss(StaleRead read) {
-            return passes.choosesToMiss(read);
-        }
     }
 
     /** Returns the {@link Thread} object that the program sees. */
@@ -381,6 +353,7 @@ public final class SimThread extends ProcessGuest {
      * @param isRequest whether the thread writes to an outgoing TCP connection
      */
     public boolean beforeSend(int peer, boolean isRequest) {
+        waits.ticks.hasEffect();
         point(Use.SEND);
         return !threads.frozenTime.isActive() && steps.beforeSend(peer, isRequest);
     }
@@ -764,6 +737,7 @@ public final class SimThread extends ProcessGuest {
     private long readClock(boolean isWallClock) {
         checkAlive();
         threads.detail("clock", label);
+        waits.ticks.readsClock();
         computation.beforeClockReading();
         return threads.readClock(this, isWallClock);
     }
@@ -795,6 +769,7 @@ public final class SimThread extends ProcessGuest {
     /** Runs disk operations and waits until they have completed. */
     public void useDisk(Runnable calls) {
         reportIo(RaceHooks.Event.RELEASE, RaceHooks.FILES, RaceHooks.ANY);
+        waits.ticks.hasEffect();
         disk.run(calls);
     }
 

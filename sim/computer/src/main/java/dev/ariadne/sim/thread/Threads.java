@@ -311,6 +311,9 @@ public final class Threads {
     void makeReady(SimThread thread) {
         detail("wakes", thread.label());
         thread.cause = trace.cause();
+        if (running != null && running != thread) {
+            running.waits.ticks.hasEffect();
+        }
         ThreadObserver woken = thread.observer;
         ThreadObserver waker = woken == null || running == null ? null : running.observer;
         if (woken != null && waker != null && waker != woken && waker == ActivityRecorder.currentObserver()) {

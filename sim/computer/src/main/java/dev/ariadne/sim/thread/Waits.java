@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Waits {
     final WaitStatistics blocked = new WaitStatistics();
     final WaitStatistics waited = new WaitStatistics();
+    final IdleTicks ticks = new IdleTicks();
 
     /** Whether the thread is in a wait without a timeout that only another thread of the process can end. */
     boolean dependsOnThreads;
@@ -222,7 +223,12 @@ final class Waits {
 
     void sleep(long nanos) throws InterruptedException {
         checkSleepInterrupt();
-        long until = deadline(nanos);
+        long longest = threads.schedule.longestHoldNanos();
+        boolean isMerged = !threads.owner.runsTestCode()
+                && !thread.operationWaits.isInOperation()
+                && ticks.mayOversleep(nanos, longest)
+                && SimThread.simulate(threads.schedule.mergesTicks::getAsBoolean);
+        long until = deadline(isMerged ? longest : nanos);
         do {
             showWaiting(true);
             isSleeping = until != Long.MAX_VALUE;

@@ -71,6 +71,23 @@ public final class World {
 
     private boolean isEvaluating;
 
+    /** Null outside {@link #polling}. */
+    private @Nullable Poll poll;
+
+    /** A condition that is evaluated at regular times. */
+    private static final class Poll {
+        final BooleanSupplier condition;
+        final long interval;
+        long next;
+        boolean hasHeld;
+
+        Poll(BooleanSupplier condition, long interval, long next) {
+            this.condition = condition;
+            this.interval = interval;
+            this.next = next;
+        }
+    }
+
     private final EventSamples samples = new EventSamples(this);
 
     /** Set when another thread starts to run events, and cleared when the driver has completed the work that thread left for it. */
@@ -260,12 +277,49 @@ public final class World {
         return run(condition, deadline, maxSteps);
     }
 
+    /**
+     * Performs runs that end at the first multiple of an interval at which a condition holds. That equals a loop of short runs, but any thread can
+     * evaluate the condition, so the driver need not resume. The condition must have no side effects.
+     */
+    @Internal
+    public void polling(long intervalNanos, BooleanSupplier condition, Runnable runs) {
+        poll = new Poll(condition, intervalNanos, now + intervalNanos);
+        try {
+            runs.run();
+        } finally {
+            poll = null;
+        }
+    }
+
+    /** Returns whether the condition of {@link #polling} has held. */
+    @Internal
+    public boolean hasPollHeld() {
+        return poll != null && poll.hasHeld;
+    }
+
+    /** Makes the polls that precede the next event, and returns whether that event belongs to this run. */
+    private boolean hasDueEvent() {
+        dropCancelled();
+        Poll due = poll;
+        while (due != null && due.next < deadline && (queue.size() == 0 || due.next < queue.firstTime())) {
+            now = due.next;
+            due.hasHeld = due.condition.getAsBoolean();
+            if (due.hasHeld) {
+                deadline = now;
+            } else {
+                due.next += due.interval;
+                beforeEveryRun.forEach(Runnable::run);
+            }
+        }
+        return queue.size() > 0 && queue.firstTime() <= deadline;
+    }
+
     private Stop run(BooleanSupplier condition, long until, long maxSteps) {
         checkArgument(until >= now, "deadline %s lies before now, %s", until, now);
         beforeEveryRun.forEach(Runnable::run);
         isOver = condition;
         verdict = null;
-        deadline = until;
+        deadline = hasPollHeld() ? now : until;
         stepsMax = maxSteps > Long.MAX_VALUE - steps ? Long.MAX_VALUE : steps + maxSteps;
         while (true) {
             Boolean known = verdict;
@@ -273,9 +327,8 @@ public final class World {
             if (known == null ? condition.getAsBoolean() : known) {
                 return Stop.CONDITION;
             }
-            dropCancelled();
-            if (queue.size() == 0 || queue.firstTime() > until) {
-                now = until;
+            if (!hasDueEvent()) {
+                now = deadline;
                 return Stop.TIME;
             }
             if (steps >= stepsMax) {
@@ -338,7 +391,8 @@ public final class World {
         isMoved = true;
         try {
             steps++;
-            while (hasMovableEvent() && !mustStop(asDriver)) {
+            // A poll advances the clock, so it must not precede the end of the run.
+            while (poll == null ? hasMovableEvent() && !mustStop(asDriver) : !mustStop(asDriver) && hasMovableEvent()) {
                 now = queue.firstTime();
                 queue.removeFirst().run();
                 if (rest != null || isBreak.getAsBoolean()) {
@@ -362,11 +416,7 @@ public final class World {
     }
 
     private boolean hasMovableEvent() {
-        dropCancelled();
-        return steps < stepsMax
-                && queue.firstTime() <= deadline
-                && queue.first() instanceof MovableEvent event
-                && event.canMove();
+        return steps < stepsMax && hasDueEvent() && queue.first() instanceof MovableEvent event && event.canMove();
     }
 
     private boolean mustStop(Predicate<BooleanSupplier> asDriver) {

@@ -33,6 +33,19 @@ class WorldTest {
     }
 
     @Test
+    void polling_ends_at_the_first_multiple_of_its_interval_after_the_change() {
+        at(12, "a");
+        at(20, "b");
+        at(21, "c");
+        world.polling(10, () -> !happened.isEmpty(), () -> world.runUntil(100));
+        assertThat(happened).containsExactly("a@12", "b@20");
+        assertThat(world.now()).isEqualTo(20);
+
+        world.polling(10, () -> false, () -> world.runUntil(55));
+        assertThat(world.now()).isEqualTo(55);
+    }
+
+    @Test
     void simultaneous_events_run_in_lane_order_after_events_without_a_lane() {
         world.schedule(5, 2, () -> happened.add("lane 2"));
         world.schedule(5, 1, () -> happened.add("lane 1"));

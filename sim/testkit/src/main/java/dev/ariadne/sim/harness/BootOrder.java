@@ -41,4 +41,8 @@ final class BootOrder {
             }
         }
     }
+
+    boolean hasUnfinishedBoots() {
+        return isEnabled && !unfinishedBoots.isEmpty();
+    }
 }

@@ -92,7 +92,8 @@ final class CostMeter {
 
     private long operationsSoFar() {
         OperationCounts counts = sim.simulator.operationCounts();
-        return counts.completed() + counts.failed();
+        // An attempt can contain a recorded operation.
+        return Math.max(counts.completed() + counts.failed(), counts.recorded().invoked());
     }
 
     Costs costs() {

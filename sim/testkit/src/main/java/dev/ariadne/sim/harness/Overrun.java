@@ -25,7 +25,7 @@ final class Overrun {
         Runnable renewal = ParallelRuns.timeLimitRenewal();
         while (!isOver.getAsBoolean()) {
             renewal.run(); // the limit on real time is meant for a run of the usual length
-            Waits.poll(sim, Duration.ofSeconds(10), isOver);
+            Waits.pollAnywhere(sim, Duration.ofSeconds(10), isOver);
         }
         if (window.hasExplicitOutages() && sim.world().now() < window.overrunEnd(false)) {
             sim.simulator.notChecked("An outage was cut short, because it had used half of the run's budget."

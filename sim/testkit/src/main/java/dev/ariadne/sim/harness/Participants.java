@@ -201,6 +201,11 @@ final class Participants {
         return window != null;
     }
 
+    /** Returns whether {@link #startServers} may have work to do. */
+    boolean hasPendingStarts() {
+        return hasUnstartedServers() || !preparations.isEmpty() || bootOrder.hasUnfinishedBoots();
+    }
+
     boolean hasUnstartedServers() {
         return !unstartedServers.isEmpty();
     }
@@ -395,7 +400,7 @@ final class Participants {
         long start = sim.world().now();
         double length = Math.max(1, open.endNanos() - start);
         sim.simulator.progress.enter(() -> new Phase("faults", (sim.world().now() - start) / length));
-        Waits.poll(
+        Waits.pollAnywhere(
                 sim,
                 Duration.ofNanos(open.endNanos() - sim.world().now()),
                 () -> !isActive.getAsBoolean() && !open.isRollingOut());
@@ -445,7 +450,7 @@ final class Participants {
     }
 
     private void awaitClients(String since) {
-        if (Waits.poll(sim, timeout, () -> unfinished().isEmpty())) {
+        if (Waits.pollAnywhere(sim, timeout, () -> unfinished().isEmpty())) {
             return;
         }
         List<Client> late = unfinished();

@@ -3,6 +3,7 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
@@ -345,6 +346,9 @@ public final class Simulator {
         }
 
         faults.saveKnob(Knob.SCHEDULING, schedule.scheduling().label());
+        if (spec.isOn(Knob.MERGED_TICKS)) {
+            schedule.mergesTicks = Suppliers.memoize(() -> faults.chooses(Knob.MERGED_TICKS))::get;
+        }
 
         added.add(machine);
         return machine;
@@ -571,7 +575,7 @@ public final class Simulator {
         if (stop == World.Stop.STEPS) {
             overBudget("still running after " + budget.events() + " events"
                     + world.samples().describe());
-        } else if (stop == World.Stop.TIME && world.now() < wanted) {
+        } else if (stop == World.Stop.TIME && world.now() < wanted && !world.hasPollHeld()) {
             overBudget("still running after " + Duration.ofNanos(budget.nanos()) + " of simulated time");
         }
         stopIfViolated();
@@ -612,6 +616,7 @@ public final class Simulator {
             there = new Machines(world, supervisor, network, schedule);
             programChecks = new ProgramChecks(checks, new WorkloadHarness(sim)::isUndisturbed);
             there.reportTo(programChecks);
+            there.onRecordedSuccess(participants::operationSucceeded);
             atEnd.push(programChecks::close);
 
             machines = there;

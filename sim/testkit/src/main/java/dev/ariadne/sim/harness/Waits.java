@@ -35,6 +35,17 @@ final class Waits {
         return true;
     }
 
+    /** Like {@link #poll}, but faster, for a condition that has no side effects and that any thread may evaluate. */
+    static boolean pollAnywhere(Sim sim, Duration timeout, BooleanSupplier condition) {
+        long end = Math.addExact(sim.world().now(), timeout.toNanos());
+        // Only the driver can start servers.
+        BooleanSupplier needsDriver = () -> sim.simulator.participants.hasPendingStarts() || condition.getAsBoolean();
+        if (sim.simulator.testMachine == null && end > sim.world().now() && !needsDriver.getAsBoolean()) {
+            sim.world().polling(POLL.toNanos(), needsDriver, () -> sim.runFor(timeout));
+        }
+        return poll(sim, Duration.ofNanos(end - sim.world().now()), condition);
+    }
+
     static void await(Sim sim, String description, Duration timeout, BooleanSupplier condition) {
         if (!sim.simulator.runUntil(condition, timeout)) {
             throw new AssertionError("Timed out after " + seconds(timeout) + " waiting until " + description + "."

@@ -27,6 +27,9 @@ public record Costs(
     /** A limited window is usually short, so a lighter load saves little there, and leaves it few operations. */
     private static final long VERY_COSTLY_BOOT = 5_000_000;
 
+    /** A simulated second of this cost takes about a tenth of a CPU-second. */
+    private static final long BUSY_SECOND = 300_000;
+
     /** The default load runs this many operations in the default window. */
     private static final int DEFAULT_OPERATIONS = 360;
 
@@ -38,6 +41,11 @@ public record Costs(
     /** Returns the cost of starting all machines. */
     public long boot() {
         return boots.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Returns whether the healthy seconds of a fault window are expensive, so that the sweep should waste few of them. */
+    public boolean isBusy() {
+        return second >= BUSY_SECOND;
     }
 
     public boolean isCostly() {

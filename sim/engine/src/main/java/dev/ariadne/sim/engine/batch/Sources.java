@@ -86,7 +86,7 @@ final class Sources {
         } else {
             int leading = sweepsEarly ? 1 : RandomFaults.LEADING;
             all.add(new RandomFaults(seeds, selection.regressions().size(), sweeps ? leading : 0));
-            if (addsDataRaces && batch.runner.isUsersTest() && threads.repeatsSeeds()) {
+            if (addsDataRaces && batch.runner.isUsersTest() && threads.addsSeeds()) {
                 all.add(smallTest);
             }
             all.addAll(sweeps ? List.of(sweep, threads, varied) : List.of(threads, varied));

@@ -94,7 +94,7 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     }
 
     private Ended play(RunSpec spec, Trace trace) {
-        if (spec.isSwept() && spec.script().lines().isEmpty()) {
+        if (spec.isSwept() && spec.script().size() == 0) {
             trace.withAllSteps();
         }
         return runner.play(spec, spec.isSwept() ? trace.withSteps() : trace);

@@ -134,7 +134,8 @@ final class MixedRuns {
         /** The outages are long, so that they outlast a client's retries. A reset would discard the messages that they delay. */
         Stream<Line> outages() {
             long usual = phase.durations().usual();
-            long nanos = Math.min(2 * usual, phase.space().timing().outageLimit());
+            long nanos = Math.min(
+                    2 * phase.space().timing().outage(), phase.space().timing().outageLimit());
             return repeat(
                     fault -> fault instanceof Fault.Crash || fault.duration().orElse(0) == usual,
                     Math.max(phase.gap(), Math.min(nanos, phase.usableLength()) / OVERLAP),

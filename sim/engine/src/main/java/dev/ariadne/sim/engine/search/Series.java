@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The trials of one run, as many as the cost of its boot justifies. Unlike a {@link Pack}, a series mixes kinds of faults, uses all fault windows, and leaves the order and the
+ * The trials of one run, as many as the cost of its boot or of its window justifies. Unlike a {@link Pack}, a series mixes kinds of faults, uses all fault windows, and leaves the order and the
  * times to the run. Times are nanoseconds.
  */
 final class Series implements TrialRun {
@@ -30,6 +30,9 @@ final class Series implements TrialRun {
 
     /** A series hides more damage than a pack, so this part of a boot is not worth sharing. {@code .ci/measure/search-speed} measures the effect. */
     private static final long NEGLIGIBLE_BOOT = 1_000_000;
+
+    /** A busy test pays for its whole window anyway, so its series may fill a window of this many seconds. */
+    private static final int BUSY_SECONDS_MAX = 60;
 
     private static final int TRIALS_MAX = 200;
 
@@ -55,8 +58,15 @@ final class Series implements TrialRun {
                 && !(FaultVariants.immediate(trial.lines().get(0).fault()) instanceof Fault.BlackHole);
     }
 
-    long budget() {
-        return costs.ownBoot() <= NEGLIGIBLE_BOOT ? 0 : BOOTS_MAX * (costs.boot() - NEGLIGIBLE_BOOT);
+    /** Returns whether a series can have more than one trial. */
+    boolean hasBudget() {
+        return budget(/* fillsWindow= */ true) > 0;
+    }
+
+    /** @param fillsWindow whether the clients work until the end of the window */
+    private long budget(boolean fillsWindow) {
+        long ofBoot = costs.ownBoot() <= NEGLIGIBLE_BOOT ? 0 : BOOTS_MAX * (costs.boot() - NEGLIGIBLE_BOOT);
+        return Math.max(ofBoot, fillsWindow && costs.isBusy() ? BUSY_SECONDS_MAX * costs.second() : 0);
     }
 
     /** Adds a trial if the budget and its window have space for it. Returns whether it was added. */
@@ -67,7 +77,7 @@ final class Series implements TrialRun {
         boolean hasTime = isExtensible(phase)
                 ? start < timing.outageLimit()
                 : start + (timing.mayOverrun() ? 0 : trial.span()) < timing.window();
-        boolean isAffordable = cost + trial.cost(costs) <= budget() && trials.size() < TRIALS_MAX;
+        boolean isAffordable = cost + trial.cost(costs) <= budget(!phase.endsEarly()) && trials.size() < TRIALS_MAX;
         if (!trials.isEmpty() && !(hasTime && isAffordable)) {
             return false;
         }

@@ -103,6 +103,14 @@ final class TrialFinder {
         recoveries = new RecoveryTrials(sink);
     }
 
+    /**
+     * The longest outage fills half of a short window, which then has time for only one crash. The first round of a busy test therefore begins with
+     * brief outages. Its variants around the timeouts, the later rounds and the random seeds still have long ones.
+     */
+    private static long firstOutage(FaultSpace.Timing timing, boolean isBusy) {
+        return isBusy ? Math.min(timing.outage(), timing.gap()) : timing.outage();
+    }
+
     /** Finds the trials of a run without faults. */
     void learnFromCalmRun(long seed, Survey run) {
         List<Window> windows = run.faults().windows();
@@ -115,11 +123,13 @@ final class TrialFinder {
         List<Phase> phases = new ArrayList<>();
         for (Window window : windows) {
             FaultSpace.Timing timing = window.space().timing();
-            long usual = round.isRandom() ? 1 + draws.nextLong(timing.outage()) : timing.outage();
+            long length = run.faults().healAfter(window.from(), run.end()) - window.from();
+            boolean isBusy = length >= timing.window() && run.costs().isBusy();
+            long usual = round.isRandom() ? 1 + draws.nextLong(timing.outage()) : firstOutage(timing, isBusy);
             phases.add(new Phase(
                     phases.size(),
                     window.space(),
-                    run.faults().healAfter(window.from(), run.end()) - window.from(),
+                    length,
                     Durations.of(timing, usual, run.schedule().timeouts().all())));
         }
         List<StepVisits> all = run.schedule().steps().visits().stream()

@@ -118,7 +118,7 @@ final class TrialQueue {
 
     private static void fill(
             Series series, Trial best, List<Waiting> due, Comparator<Waiting> urgency, boolean prefersBriefFaults) {
-        List<Trial> candidates = (series.budget() == 0 ? Stream.<Waiting>empty() : due.stream())
+        List<Trial> candidates = (series.hasBudget() ? due.stream() : Stream.<Waiting>empty())
                 .filter(each -> Series.accepts(each.trial))
                 .sorted(Comparator.comparingInt(Waiting::order)
                         .thenComparing(each -> !isOfFirstStage(each))

@@ -8,12 +8,17 @@ import dev.ariadne.sim.nemesis.RunSpec;
 import dev.ariadne.sim.schedule.DenseStyle;
 import java.util.Optional;
 
-/** Proposes the runs that search the thread schedules: the dense runs of a workload, and repetitions of seeds with switch points at plain fields. */
+/** Proposes the runs that search the thread schedules: the dense runs of a workload, and further seeds with switch points at plain fields. */
 public final class ThreadSchedules implements Scheduler.Source {
-    /** A batch repeats one in this many seeds to search for data races. A smaller batch repeats none. */
+    /** A batch adds one seed to this many in order to search for data races. A smaller batch adds none. */
     public static final int SEEDS_PER_DATA_RACE_RUN = 10;
 
     private static final int DATA_RACE_RUNS_MIN = 3;
+
+    /** After the first of those seeds, they get this much {@linkplain Simulator#work work}, which takes a few CPU-seconds, and a share of all work. */
+    private static final long DATA_RACE_WORK_MIN = 4_000_000;
+
+    private static final int DATA_RACE_WORK_ONE_IN = 16;
 
     /** Every second dense run has stalls, and one in this many searches for data races, beginning with the third. */
     private static final int DATA_RACES_ONE_IN = 4;
@@ -22,27 +27,30 @@ public final class ThreadSchedules implements Scheduler.Source {
     private static final int BOOTS_BEFORE_RELOADING = 60;
 
     private final SeedSupply seeds;
+    private final long seedsOfAllShards;
     private final DensePace pace;
     private volatile boolean hasUndecidedFailure;
     private final boolean allowsDataRaces;
-    private final boolean repeatsSeeds;
+    private final boolean addsSeeds;
     private boolean allowsDenseRuns;
     private boolean mayHaveMachines = true;
     private boolean hasWorkload;
     private boolean hasFaults;
     private boolean hasConcurrentOwnCode;
     private int denseRuns;
-    private int repeatedSeeds;
+    private int dataRaceRuns;
     private long work;
+    private int endedRuns;
     private long boot;
 
-    /** @param seedsOfAllShards decides whether the batch is large enough to repeat seeds */
+    /** @param seedsOfAllShards decides whether the batch is large enough to add seeds */
     public ThreadSchedules(SeedSupply seeds, long seedsOfAllShards, boolean allowsDenseRuns, boolean allowsDataRaces) {
         this.seeds = seeds;
+        this.seedsOfAllShards = seedsOfAllShards;
         pace = new DensePace(seeds.all);
         this.allowsDenseRuns = allowsDenseRuns;
         this.allowsDataRaces = allowsDataRaces;
-        repeatsSeeds = allowsDataRaces && seedsOfAllShards >= SEEDS_PER_DATA_RACE_RUN;
+        addsSeeds = allowsDataRaces && seedsOfAllShards >= SEEDS_PER_DATA_RACE_RUN;
     }
 
     @Override
@@ -62,7 +70,7 @@ public final class ThreadSchedules implements Scheduler.Source {
 
     @Override
     public boolean learns() {
-        return mayHaveMachines && (allowsDenseRuns || repeatsSeeds);
+        return mayHaveMachines && (allowsDenseRuns || addsSeeds);
     }
 
     @Override
@@ -73,8 +81,10 @@ public final class ThreadSchedules implements Scheduler.Source {
         int all = seeds.all.size();
         boolean mayReload = allowsDataRaces && (work >= BOOTS_BEFORE_RELOADING * boot || !seeds.hasNext());
         int due = Math.max(seeds.hasNext() ? 0 : DATA_RACE_RUNS_MIN, seeds.used() / SEEDS_PER_DATA_RACE_RUN);
-        if (repeatsSeeds && hasConcurrentOwnCode && mayReload && repeatedSeeds < Math.min(due, all)) {
-            return Optional.of(RunSpec.ofSeed(seeds.all.get(repeatedSeeds++)).searchingDataRaces());
+        if (addsSeeds && hasConcurrentOwnCode && mayReload && dataRaceRuns < Math.min(due, all) && hasWorkLeft()) {
+            // A seed beyond those of the batch has faults that no other run has tried.
+            long seed = seeds.all.get(dataRaceRuns++) + (hasFaults ? seedsOfAllShards : 0);
+            return Optional.of(RunSpec.ofSeed(seed).searchingDataRaces());
         } else if (!hasWorkload || !allowsDenseRuns || denseRuns >= (hasFaults ? all - all / 2 : all)) {
             return Optional.empty();
         }
@@ -82,6 +92,12 @@ public final class ThreadSchedules implements Scheduler.Source {
         RunSpec run = pace.applyTo(
                 RunSpec.dense(seeds.all.get(index), index % 2 == 0 ? DenseStyle.HOLDS : DenseStyle.STALLS));
         return Optional.of(mayReload && index % DATA_RACES_ONE_IN == 2 ? run.searchingDataRaces() : run);
+    }
+
+    /** The latest runs may not have ended, so each counts as an average run. */
+    private boolean hasWorkLeft() {
+        long used = (dataRaceRuns + 1L) * (work / Math.max(1, endedRuns));
+        return dataRaceRuns == 0 || used <= DATA_RACE_WORK_MIN + work / DATA_RACE_WORK_ONE_IN;
     }
 
     @Override
@@ -103,21 +119,22 @@ public final class ThreadSchedules implements Scheduler.Source {
                 || Simulator.of(ended.sim()).hasMachines();
         hasConcurrentOwnCode |= simulator.schedule().hasConcurrentOwnCode();
         work += simulator.work();
+        endedRuns++;
         boot = simulator.costs().boot();
+        hasFaults |= SweepRuns.suits(ended.sim());
         if (simulator.hasWorkloads()) {
             hasWorkload = true;
             allowsDenseRuns &= simulator.allowsDenseRuns();
-            hasFaults |= SweepRuns.suits(ended.sim());
         }
     }
 
     /** Returns whether the batch is large enough for additional runs. */
-    public boolean repeatsSeeds() {
-        return repeatsSeeds;
+    public boolean addsSeeds() {
+        return addsSeeds;
     }
 
     /** Returns whether the test needs a search for data races. */
     public boolean needsDataRaceRuns() {
-        return repeatsSeeds && hasConcurrentOwnCode;
+        return addsSeeds && hasConcurrentOwnCode;
     }
 }
