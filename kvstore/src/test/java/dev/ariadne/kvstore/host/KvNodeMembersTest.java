@@ -187,7 +187,7 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     /**
-     * A node cannot tell an uncommitted move from a move whose commit it has missed. This test leaves the move
+     * A node cannot distinguish an uncommitted move from a move whose commit it has missed. This test leaves the move
      * uncommitted, because that state does not depend on the moment at which the leader stops.
      */
     @Test

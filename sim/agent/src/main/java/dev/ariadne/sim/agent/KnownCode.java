@@ -104,7 +104,7 @@ public final class KnownCode {
         return UNKNOWN_METHODS.contains(type + "." + method);
     }
 
-    /** Returns whether a method is known, whatever the class of its receiver is. */
+    /** Returns whether a method is known for receivers of every class. */
     public static boolean isAlwaysKnown(String type, String method) {
         return METHODS.contains(type + "." + method) || (VALUES.contains(type) && !isUnknown(type, method));
     }

@@ -4,7 +4,7 @@ import dev.ariadne.sim.agent.KnownCode;
 import dev.ariadne.sim.hook.MemoryHooks;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
 
-/** What the model of stale reads knows about the methods and the final fields of an object. */
+/** Classifies an object by whether the model of stale reads knows its methods and its final fields. */
 enum ObjectKind {
     /** Both are known. */
     PLAIN,

@@ -10,7 +10,7 @@ final class WriteHistory {
 
     final LatestWrites latest = new LatestWrites();
 
-    /** What the forgotten writes have released. */
+    /** The join of the clocks that the forgotten writes have released. */
     VectorClock forgotten = VectorClock.ZERO;
 
     int forgottenUpTo;

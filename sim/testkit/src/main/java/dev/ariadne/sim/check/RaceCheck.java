@@ -63,7 +63,7 @@ public final class RaceCheck implements ThreadEvents.Source {
         isSampled = () -> isRequested.getAsBoolean() || isChosen.getAsBoolean();
     }
 
-    /** The first thread decides what the run has, because the clocks must see all threads. */
+    /** Decides at the first thread whether the run detects races and permits stale reads, because the clocks must see all threads. */
     @Override
     public @Nullable ThreadEvents eventsOf(ThreadEvents.Identity thread) {
         if (!hasThreads) {

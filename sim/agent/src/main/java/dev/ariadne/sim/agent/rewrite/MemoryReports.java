@@ -179,7 +179,7 @@ final class MemoryReports {
         return name.equals("arraycopy") || Stream.of(arguments).anyMatch(type -> type.getSort() == Type.ARRAY);
     }
 
-    /** Returns whether a call runs known code, whatever its receiver is. */
+    /** Returns whether a call runs known code for every possible receiver. */
     private boolean isKnown(boolean isOfInterface, boolean isVirtual, String type, String name, String descriptor) {
         String shared = type.startsWith("[") ? null : hierarchy.inherits(type, name + descriptor);
         if (shared == null) {

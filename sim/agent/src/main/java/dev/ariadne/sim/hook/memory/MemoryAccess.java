@@ -1,6 +1,6 @@
 package dev.ariadne.sim.hook.memory;
 
-/** What an instruction does to its variable. Rewritten code passes it as a number. */
+/** The operation and the mode with which an instruction accesses its variable. Rewritten code passes both as one number. */
 public final class MemoryAccess {
     /** The kinds of instructions. */
     public enum Operation {
