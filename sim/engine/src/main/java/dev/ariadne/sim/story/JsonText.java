@@ -5,10 +5,10 @@ import dev.ariadne.sim.text.Secrets;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * stream writer, which has no caches, so code on a machine may call it.
  */
 public final class JsonText {
-    /** Matches the start of a tag, and a surrogate without its partner, which UTF-8 cannot encode. */
-    private static final Pattern UNSAFE = Pattern.compile("[<\\p{Cs}]");
-
     private JsonText() {}
 
     /** Like {@link #masked}, but with a line for each member and element. */
@@ -43,8 +40,27 @@ public final class JsonText {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return UNSAFE.matcher(text.toString())
-                .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
+        return escapeUnsafe(text.toString());
+    }
+
+    /** Escapes the start of a tag, and a surrogate without its partner, which UTF-8 cannot encode. */
+    private static String escapeUnsafe(String json) {
+        StringBuilder safe = new StringBuilder();
+        int copied = 0;
+        for (int at = 0; at < json.length(); at++) {
+            char next = json.charAt(at);
+            if (next == '<' || Character.isSurrogate(next)) {
+                if (Character.isSupplementaryCodePoint(json.codePointAt(at))) {
+                    at++;
+                } else {
+                    safe.append(json, copied, at)
+                            .append("\\u")
+                            .append(HexFormat.of().toHexDigits(next));
+                    copied = at + 1;
+                }
+            }
+        }
+        return copied == 0 ? json : safe.append(json, copied, json.length()).toString();
     }
 
     private static void write(@Nullable Object value, JsonWriter json, UnaryOperator<String> mask) throws IOException {

@@ -2,7 +2,9 @@ package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.world.Event;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,10 +14,11 @@ public final class Sentences {
     private static final Pattern RECORD = Pattern.compile("(\\w+)\\[(.*)]");
 
     /** Fields that add nothing: the sender and the receiver, which are shown separately, and false or null values. */
-    private static final Pattern REDUNDANT =
-            Pattern.compile("(?:^|(?<=, ))(?:from=\\d+|to=\\d+|\\w+=false|\\w+=null)(?:, |$)");
+    private static final Pattern REDUNDANT = Pattern.compile("(?:from|to)=\\d++|\\w++=(?:false|null)");
 
-    private static final Pattern IS_TRUE = Pattern.compile("(\\w+)=true");
+    /** Matches only the last character of the name. A search for the whole name would take quadratic time in a long hexadecimal value. */
+    private static final Pattern IS_TRUE = Pattern.compile("(\\w)=true");
+
     private static final Pattern UNCHANGED = Pattern.compile(" [a-z-]+=(?:0|0\\.0|false)(?= |$)");
 
     /** Durations in the text of a fault, including the arguments of a latency distribution. */
@@ -23,6 +26,9 @@ public final class Sentences {
             Pattern.compile("(?<=(?:for|down|gap|event|duplicate-after|by)=)\\d+|(?<=[(,])\\d{4,}");
 
     private final LongFunction<String> names;
+
+    /** The results of {@link #brief}. A message has the same text when it is sent, when it arrives, and when it is repeated. */
+    private final Map<String, String> briefs = new LinkedHashMap<>();
 
     /** @param names returns the name of a process or client, given its ID */
     public Sentences(LongFunction<String> names) {
@@ -40,7 +46,7 @@ public final class Sentences {
 
     /** Returns a short description of an event. */
     public String what(Event event) {
-        String text = brief(event.text());
+        String text = briefs.computeIfAbsent(event.text(), Sentences::brief);
         return switch (event.type()) {
             case NEMESIS -> "FAULT " + FaultDescription.of(event, fault -> FaultDescription.of(fault, names));
             case ARRIVE -> text;
@@ -101,8 +107,17 @@ public final class Sentences {
         if (!record.matches()) {
             return text;
         }
-        String fields = REDUNDANT.matcher(record.group(2)).replaceAll("");
-        fields = IS_TRUE.matcher(fields).replaceAll("$1").replaceAll(", $", "");
-        return (record.group(1) + " " + fields.replace(", ", " ")).strip();
+        StringBuilder brief = new StringBuilder(record.group(1));
+        Matcher redundant = REDUNDANT.matcher("");
+        String fields = record.group(2) + ", ";
+        for (int start = 0; start < fields.length(); ) {
+            String field = fields.substring(start, fields.indexOf(", ", start));
+            start += field.length() + 2;
+            if (!redundant.reset(field).matches()) {
+                brief.append(' ')
+                        .append(field.contains("=true") ? IS_TRUE.matcher(field).replaceAll("$1") : field);
+            }
+        }
+        return brief.toString().strip();
     }
 }

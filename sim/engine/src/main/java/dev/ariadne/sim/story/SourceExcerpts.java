@@ -44,7 +44,7 @@ final class SourceExcerpts {
 
     /** Adds an excerpt for each line that a text names, until the limit is reached. */
     void addPlacesOf(String text) {
-        if (pathsByPlace.size() < PLACES_MAX && text.indexOf(':') >= 0) {
+        if (!classes.isEmpty() && pathsByPlace.size() < PLACES_MAX && text.indexOf(':') >= 0) {
             PLACE.matcher(text).results().forEach(place -> add(place.group(1), Integer.parseInt(place.group(2))));
         }
     }

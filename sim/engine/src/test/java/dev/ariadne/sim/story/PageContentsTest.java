@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Checks the data of a page and of a Perfetto trace, with runs that are written by hand. */
 class PageContentsTest {
@@ -60,6 +61,23 @@ class PageContentsTest {
         Page page = new Page("", "", chronicle);
         assertThat(page.html().length()).isLessThan(200_000);
         assertThat(element(page, "data").at("/run/texts/4999").asText()).endsWith("é4999");
+    }
+
+    /** Quadratic work on this value takes hours, and linear work takes less than a second, so the load of the computer does not matter. */
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void long_value_is_shown_whole_in_linear_time() throws IOException {
+        String value = "2e".repeat(1_000_000);
+        trace.tell(1, "arrive", 1, 2, "Put[from=1, to=2, data=[" + value + ", sync=true], lease=null, retry=false]");
+        assertThat(element(new Page("", "", chronicle), "data")
+                        .at("/run/texts/0")
+                        .asText())
+                .isEqualTo("Put data=[" + value + " sync]");
+    }
+
+    @Test
+    void json_escapes_only_tags_and_unpaired_surrogates() {
+        assertThat(JsonText.of("<a>\ud83d\ude00 \ude00\ud83d")).isEqualTo("\"\\u003ca>\ud83d\ude00 \\ude00\\ud83d\"");
     }
 
     private JsonNode excerpts(String text) throws IOException {
