@@ -3,7 +3,6 @@ package dev.ariadne.sim.text;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -141,10 +140,13 @@ final class KnownValues {
         /** Thousands of tokens can have the same beginning. Such tokens are long, so a few of their characters reveal little. */
         private static final int CANDIDATES_MAX = 20;
 
+        /** A table for hashes of this length fits in a processor's cache. */
+        private static final int HASH_BITS = 21;
+
         final TreeMap<String, Value> forms = new TreeMap<>();
 
-        /** Has two bits for the hashes of each form's first characters, so that most positions of a text need no search. */
-        private final BitSet beginnings = new BitSet();
+        /** Has two bits for the hashes of each form's first characters, so that most positions of a text need no search. The quick compiler would not inline the calls of a {@code BitSet}. */
+        private final long[] beginnings = new long[(1 << HASH_BITS) / Long.SIZE];
 
         private final boolean isReversed;
         private int lengthMax;
@@ -159,8 +161,8 @@ final class KnownValues {
             for (int i = 0; i < LENGTH_MIN; i++) {
                 last = roll(last, form.charAt(i));
             }
-            beginnings.set(hash(last));
-            beginnings.set(hash(~last));
+            setBeginning(hash(last));
+            setBeginning(hash(~last));
             lengthMax = Math.max(lengthMax, form.length());
         }
 
@@ -169,7 +171,7 @@ final class KnownValues {
             long last = 0;
             for (int start = 1 - LENGTH_MIN; start + LENGTH_MIN <= text.length(); start++) {
                 last = roll(last, text.charAt(start + LENGTH_MIN - 1));
-                if (start >= 0 && beginnings.get(hash(last)) && beginnings.get(hash(~last))) {
+                if (start >= 0 && isBeginning(hash(last)) && isBeginning(hash(~last))) {
                     String rest = text.substring(start, Math.min(text.length(), start + lengthMax));
                     String match = longestBeginning(rest);
                     while (match.length() >= LENGTH_MIN && !forms.containsKey(match) && !isCut(text, start, match)) {
@@ -245,9 +247,16 @@ final class KnownValues {
             return ((last << 8) | (next & 0xff)) & ((1L << (8 * LENGTH_MIN)) - 1);
         }
 
-        /** The bits of this hash fit in a processor's cache. */
+        private void setBeginning(int hash) {
+            beginnings[hash >>> 6] |= 1L << hash;
+        }
+
+        private boolean isBeginning(int hash) {
+            return (beginnings[hash >>> 6] & (1L << hash)) != 0;
+        }
+
         private static int hash(long last) {
-            return (int) ((last * 0x9e3779b97f4a7c15L) >>> 43);
+            return (int) ((last * 0x9e3779b97f4a7c15L) >>> (Long.SIZE - HASH_BITS));
         }
     }
 }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -295,6 +296,24 @@ class SecretsTest {
         assertThat(known.find("setting-1 t100000 t129999"))
                 .extracting(match -> match.value().text())
                 .containsExactly("setting-1", "t129999");
+    }
+
+    /** Quadratic work on these lines takes far longer than the timeout, and linear work takes about a second. */
+    @ParameterizedTest
+    @ValueSource(strings = {"type=key size=3 ", "token=a,", "tcp://a:1,"})
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void long_list_is_masked_in_linear_time(String element) {
+        String line = element.repeat(150_000) + " amqp://bob:hunter2@broker <Password Type=\"text\">hunter2</Password>";
+        assertThat(starred(line)).endsWith(" amqp://bob:***@broker <Password Type=\"text\">***</Password>");
+    }
+
+    @Test
+    void credentials_within_another_unquoted_value_are_found() {
+        assertThat(CredentialSyntax.valuesIn("token=a,secret=[long-enough-1,pwd={not-a-value},token=OAuth abc"))
+                .containsExactly(
+                        "a,secret=[long-enough-1,pwd={not-a-value},token=OAuth",
+                        "long-enough-1,pwd={not-a-value},token=OAuth",
+                        "abc");
     }
 
     @Test
