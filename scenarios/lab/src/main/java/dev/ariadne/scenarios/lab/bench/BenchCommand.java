@@ -46,9 +46,10 @@ import picocli.CommandLine.Parameters;
                     + " each check, excluding parsing. A '-' means that the engine does not support the history.",
             "",
             "growth: times each feature of the simulator, the checker and the store at its usual size and at ten times that size."
-                    + " A cost may grow at most " + GrowthTable.GROWTH_MAX + " times.",
+                    + " A cost may grow at most " + GrowthTable.GROWTH_MAX + " times, and a page may cost at most "
+                    + GrowthTable.PAGE_RATIO_MAX + " times as much as its traced run.",
             "",
-            "Exit codes: 0 measured, 1 a run found a violation, an engine gave a wrong verdict or a cost grew too fast,"
+            "Exit codes: 0 measured, 1 a run found a violation, an engine gave a wrong verdict or a cost exceeded its limit,"
                     + " 2 usage error.",
             ""
         })
@@ -171,9 +172,9 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
 
     private int growth() {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        List<String> tooFast = new GrowthTable(out(), system::getProcessCpuTime).print(GrowthFeatures.all(), times);
-        tooFast.forEach(name -> err().println("the cost grows faster than the number of " + name));
-        return tooFast.isEmpty() ? 0 : 1;
+        List<String> problems = new GrowthTable(out(), system::getProcessCpuTime).print(GrowthFeatures.all(), times);
+        problems.forEach(err()::println);
+        return problems.isEmpty() ? 0 : 1;
     }
 
     private void machines() {

@@ -9,6 +9,8 @@ import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.scenarios.catalog.StandardSwarm;
+import dev.ariadne.scenarios.cluster.Knob;
+import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.lab.bench.GrowthProgram.Job;
 import dev.ariadne.scenarios.lab.bench.GrowthTable.Feature;
 import dev.ariadne.scenarios.run.Run;
@@ -17,6 +19,9 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.story.Page;
+import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -38,7 +43,12 @@ final class GrowthFeatures {
                 new Feature(
                         "machines, each with 200 requests", 5, count -> () -> runMachines(count, Job.REQUESTS, 200)),
                 new Feature("power losses, each after a new file of 1 MiB", 5, count -> () -> losePower(count)),
-                new Feature("seconds of the store under faults", 30, seconds -> () -> runStore(seconds)),
+                new Feature(
+                        "seconds of the store under faults",
+                        30,
+                        seconds -> () -> runStore(storePlan(seconds, 0), new Trace())),
+                ofPage("seconds of the traced store", 5, seconds -> storePlan(seconds, 0)),
+                ofPage("bytes in each value of the traced store", 250, bytes -> storePlan(5, bytes)),
                 new Feature("puts on a real store, with as many keys", 20_000, count -> {
                     List<byte[]> puts = StoreRequests.puts(count);
                     return () -> GrowthNodes.loadStore(puts);
@@ -98,9 +108,30 @@ final class GrowthFeatures {
         verify(sim.violation() == null, "%s", sim.violation());
     }
 
-    private static void runStore(int seconds) {
-        RunReport report = Run.of(StandardSwarm.plan(SEED, StandardSwarm.NODES, seconds), new Trace());
+    private static Plan storePlan(int seconds, int valueBytes) {
+        Plan plan = StandardSwarm.plan(SEED, StandardSwarm.NODES, seconds);
+        return plan.withKnobs(
+                Knobs.fromText(plan.knobs()).with(Knob.VALUE_BYTES, valueBytes).toText());
+    }
+
+    private static void runStore(Plan plan, Trace trace) {
+        RunReport report = Run.of(plan, trace);
         verify(report.violation() == null, "%s", report.violation());
+    }
+
+    private static Feature ofPage(String name, int usualSize, IntFunction<Plan> plans) {
+        Feature run = new Feature(name, usualSize, size -> () -> traceStore(plans.apply(size)));
+        return run.page(size -> {
+            Chronicle chronicle = traceStore(plans.apply(size));
+            return () -> verify(new Page(name, "", chronicle).html().endsWith("</html>\n"), "incomplete page");
+        });
+    }
+
+    /** Traces a run in the same way as the command {@code replay} without {@code --trace}. */
+    private static Chronicle traceStore(Plan plan) {
+        Chronicle chronicle = new Chronicle();
+        runStore(plan, new Trace(line -> {}, chronicle));
+        return chronicle;
     }
 
     private static Feature ofHistory(String name, String model, IntFunction<SyntheticHistory> shapes) {
