@@ -62,6 +62,15 @@ final class FollowerLinks {
         ticks++;
     }
 
+    /** Returns an outbox that passes on only the messages that {@link #admit} accepts. */
+    Outbox pace(Outbox outbox) {
+        return message -> {
+            if (admit(message)) {
+                outbox.send(message);
+            }
+        };
+    }
+
     /** Records an outgoing message. Returns false if the node must drop it, because a copy is still in transit. */
     boolean admit(Message message) {
         if (message instanceof Heartbeat heartbeat) {
