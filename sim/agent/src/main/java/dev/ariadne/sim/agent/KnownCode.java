@@ -5,8 +5,8 @@ import java.util.Set;
 
 /**
  * Lists the code of the JDK whose synchronization the model of stale reads knows. Any other code that is not part of a program counts as
- * synchronization, so an omission here can only hide a bug. All names are internal names. This class also runs while the JDK loads its classes, so it
- * must not use lambdas.
+ * synchronization, so an omission here can hide a bug. The exception is a method reference that the JDK stores and calls later. All names are internal
+ * names. This class also runs while the JDK loads its classes, so it must not use lambdas.
  */
 public final class KnownCode {
     /** These classes are final, never synchronize, and store no object of a program. */

@@ -42,7 +42,8 @@
  *
  * <p><b>Unknown code synchronizes.</b> {@link dev.ariadne.sim.agent.KnownCode} lists the code of the JDK whose effects are reported. A thread that
  * runs any other code sees all earlier writes, and so does each thread that synchronizes afterwards. That covers reflection, native code, views of
- * bytes, and the unreported writes of the thread itself. An omission from the list can therefore only hide a bug.
+ * bytes, and the unreported writes of the thread itself. An omission from the list can therefore hide a bug. The exception is a method
+ * reference to unknown code, which does not synchronize if the JDK stores it and calls it later.
  *
  * <p><b>Modes.</b> A write in the release mode, or after a release fence, shows its thread's past to a read in the acquire mode, or before an acquire
  * fence. A volatile write, a volatile update or a full fence also <em>flushes</em> that past, and only a plain read may miss a flushed write. The
