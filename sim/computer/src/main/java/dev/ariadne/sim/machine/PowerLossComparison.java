@@ -52,7 +52,7 @@ final class PowerLossComparison {
         this.machine = machine;
         this.disk = disk;
         KeptData kept = world.trace().keptData();
-        keeper = kept != null && kept.machine() == machine ? new DataKeeper(kept, disk) : null;
+        keeper = kept != null && kept.machines().contains(machine) ? new DataKeeper(kept, disk) : null;
     }
 
     static PowerLossComparison start(World world, int machine, SimDisk disk) {

@@ -211,12 +211,21 @@ public final class Chronicle {
     }
 
     private Runnable begunBy(int why, Runnable event) {
-        return () -> {
-            ringing = null;
-            continueFrom(why);
-            running = 0;
-            event.run();
-            running = 0;
+        return new MovableEvent() {
+            /** A listener may belong to a debugger, which expects the events on the driver. */
+            @Override
+            public boolean canMove() {
+                return listener == null && event instanceof MovableEvent movable && movable.canMove();
+            }
+
+            @Override
+            public void run() {
+                ringing = null;
+                continueFrom(why);
+                running = 0;
+                event.run();
+                running = 0;
+            }
         };
     }
 }

@@ -43,9 +43,9 @@ public record Costs(
         return boots.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Returns whether the healthy seconds of a fault window are expensive, so that the sweep should waste few of them. */
+    /** Returns whether the healthy seconds of a fault window are the expensive part of a run, so that the sweep should waste few of them. */
     public boolean isBusy() {
-        return second >= BUSY_SECOND;
+        return second >= BUSY_SECOND && !isCostly();
     }
 
     public boolean isCostly() {

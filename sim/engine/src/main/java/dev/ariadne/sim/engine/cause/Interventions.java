@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Tests the {@link Patterns} of a failing run. Each test changes only the effect that its pattern blames, and the run must then pass. */
 final class Interventions {
@@ -64,9 +65,7 @@ final class Interventions {
                 withEachFault(
                         hypothesis, this::pauseBeforeReading, "the pause begins just before that reading of the clock");
             default ->
-                lossOf(hypothesis)
-                        .flatMap(
-                                loss -> keep(hypothesis, loss, Files.simplifyPath("/" + loss.target()), loss.target()));
+                lossOf(hypothesis).flatMap(loss -> keep(hypothesis, loss, Files.simplifyPath("/" + loss.target())));
         };
     }
 
@@ -88,11 +87,21 @@ final class Interventions {
     private Optional<Cause> keepAllFiles(Cause hypothesis) {
         return lossOf(hypothesis)
                 .filter(loss -> hypothesis.concernsFailure())
-                .flatMap(loss -> keep(hypothesis, loss, "/", "all files on " + run.nameOf(loss.machine())));
+                .flatMap(loss -> keep(hypothesis, loss, "/"));
     }
 
-    private Optional<Cause> keep(Cause hypothesis, Activity loss, String path, String name) {
-        KeptData data = new KeptData(loss.machine(), path, loss.kind() == Kind.LOST_BUFFER);
+    /** One power loss can discard the same file on several replicas, and keeping it on only one of them may not help. */
+    private Optional<Cause> keep(Cause hypothesis, Activity loss, String path) {
+        List<Integer> machines = run.activities().stream()
+                .filter(other -> other.time() == loss.time()
+                        && other.kind() == loss.kind()
+                        && other.target().equals(loss.target()))
+                .map(Activity::machine)
+                .distinct()
+                .toList();
+        String place = machines.stream().map(run::nameOf).collect(Collectors.joining(" and ", " on ", ""));
+        String name = path.equals("/") ? "all files" + place : loss.target() + (machines.size() > 1 ? place : "");
+        KeptData data = new KeptData(machines, path, loss.kind() == Kind.LOST_BUFFER);
         return passesIfKept.computeIfAbsent(
                         data,
                         any -> reruns.with(Detail.OUTLINE, trace -> trace.keeping(data))

@@ -82,6 +82,7 @@ final class Series implements TrialRun {
             return false;
         }
         long wait = Math.min(phase.gap(), phase.usableLength() / trial.times().size());
+        wait /= costs.isBusy() ? 1 + trials.size() : 1; // all faults wait for their steps at once
         used.put(phase, start + (phase.space().isStartup() ? 0 : wait + trial.span()));
         cost += trial.cost(costs);
         return trials.add(trial);

@@ -16,7 +16,7 @@ public final class RunBudget {
     /** The setup of a run costs about as much as this number of its events. */
     private static final long EVENTS_PER_RUN = 2_000;
 
-    /** A run with a chronicle walks many stacks, which makes its events this much more expensive. */
+    /** A chronicle or probes make the events of a run this much more expensive. */
     private static final int TRACED_FACTOR = 3;
 
     /** Even very long runs get this many repetitions, which suffice to remove some faults and to confirm a cause. */

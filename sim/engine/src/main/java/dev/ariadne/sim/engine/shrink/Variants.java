@@ -86,8 +86,9 @@ public final class Variants {
     /** Returns null if the budget is used up or the run hangs. So do the other methods that perform a run. */
     @Nullable
     Ended perform(Plan plan, Trace trace) {
-        return allowsProbes || trace.probes().equals(Probes.NONE)
-                ? charged(trace.keepsActivities(), () -> runs.perform(plan, trace))
+        boolean hasProbes = !trace.probes().equals(Probes.NONE);
+        return allowsProbes || !hasProbes
+                ? charged(trace.keepsActivities() || hasProbes, () -> runs.perform(plan, trace))
                 : null;
     }
 
