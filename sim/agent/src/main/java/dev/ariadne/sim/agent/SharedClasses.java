@@ -3,35 +3,50 @@ package dev.ariadne.sim.agent;
 import dev.ariadne.sim.library.Mockito;
 import dev.ariadne.sim.library.TestLibraries;
 import java.lang.module.ResolvedModule;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Decides which classes exist once in the JVM and are shared by the test and its machines. All other classes belong to a program. */
 public final class SharedClasses {
+    private static final List<Module> JDK_MODULES = jdkModules();
     private static final Set<String> JDK_PACKAGES = jdkPackages();
 
     private SharedClasses() {}
 
-    private static Set<String> jdkPackages() {
-        Set<String> packages = new HashSet<>();
+    private static List<Module> jdkModules() {
+        List<Module> modules = new ArrayList<>();
         for (ResolvedModule module : ModuleLayer.boot().configuration().modules()) {
             String name = module.name();
-            boolean isInImage = module.reference()
-                    .location()
-                    .filter(location -> "jrt".equals(location.getScheme()))
-                    .isPresent();
+            Optional<URI> location = module.reference().location();
+            boolean isInImage =
+                    location.isPresent() && "jrt".equals(location.get().getScheme());
             if (isInImage && (name.startsWith("java.") || name.startsWith("jdk."))) {
-                module.reference().descriptor().packages().forEach(each -> packages.add(each.replace('.', '/')));
+                modules.add(ModuleLayer.boot().findModule(name).orElseThrow());
+            }
+        }
+        return modules;
+    }
+
+    private static Set<String> jdkPackages() {
+        Set<String> packages = new HashSet<>();
+        for (Module module : JDK_MODULES) {
+            for (String name : module.getPackages()) {
+                packages.add(name.replace('.', '/'));
             }
         }
         return packages;
     }
 
-    /** Returns the facts about this JVM that {@link #contains} depends on, in a fixed order. */
+    /** Returns the facts that {@link #contains} depends on in a given JDK, in a fixed order. */
     public static List<String> configuration() {
-        List<String> facts = new ArrayList<>(JDK_PACKAGES);
+        List<String> facts = new ArrayList<>();
+        for (Module module : JDK_MODULES) {
+            facts.add(module.getName());
+        }
         facts.sort(null);
         facts.add(Mockito.IS_VERSION_1 ? "with Mockito 1" : "without Mockito 1");
         return facts;

@@ -4,8 +4,8 @@
  * classes that a machine loads. This package has the types that its subpackages share.
  *
  * <p>A <em>rule</em> maps a method or field of the JDK to a hook. Classes such as {@code ThreadRules}, {@code FileRules} and {@code
- * NetRules} declare the rules, and {@code JdkRules} collects them. The installation adds the hooks to the boot class path, rewrites the JDK
- * classes that are already loaded, and checks that every required rule has matched. Without {@code -javaagent}, a child process attaches
+ * NetRules} declare the rules, and {@code JdkRules} collects them. The installation adds the hooks to the boot class path, rewrites the loaded JDK
+ * classes that need hooks, and checks that every required rule has matched. Without {@code -javaagent}, a child process attaches
  * the agent, because a JVM cannot attach to itself.
  *
  * <p>To add a hook, write a static method in {@code hook}, and add a rule for each signature that the JDK method has in the supported

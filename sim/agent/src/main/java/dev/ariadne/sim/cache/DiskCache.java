@@ -46,6 +46,34 @@ public final class DiskCache {
         }
     }
 
+    /** Returns the part of the same cache that belongs to another version. */
+    public DiskCache withVersion(long other) {
+        return new DiskCache(new File(folder.getParentFile(), hex(other)), other, usage);
+    }
+
+    /** Returns a file that {@link #writeFile} has stored, or null if it is missing or corrupt. */
+    public @Nullable File readFile(long key) {
+        EntryReader expected = read(key, 0);
+        File file = file(key, 1);
+        try (FileInputStream in = new FileInputStream(file)) {
+            return expected != null && expected.number() == Fingerprint.of(in) ? file : null;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Stores content in a file that has no checksum at its end, because the JVM itself reads it. Other JVMs may have an earlier file open, so this
+     * method never overwrites one in place.
+     */
+    public void writeFile(long key, byte[] content) {
+        if (replace(file(key, 1), content)) {
+            EntryWriter expected = new EntryWriter();
+            expected.number(Fingerprint.of(content));
+            replace(key, 0, expected);
+        }
+    }
+
     /** Returns an entry, or null if it is missing or corrupt. Each key has several places, which are numbered from 0. */
     public @Nullable EntryReader read(long key, int place) {
         File file = file(key, place);
@@ -69,25 +97,34 @@ public final class DiskCache {
 
     /** Stores an entry, unless the cache is full. */
     public void write(long key, int place, EntryWriter entry) {
-        write(key, entry, file(key, place));
+        write(file(key, place), withChecksum(key, entry));
     }
 
     /** Like {@link #write}, but other JVMs can read the previous entry until the new one is complete. This suits entries that are costly to compute. */
     public void replace(long key, int place, EntryWriter entry) {
-        File file = file(key, place);
-        File temporary = new File(file + "." + ProcessHandle.current().pid() + "-" + System.nanoTime());
-        if (!write(key, entry, temporary) || !temporary.renameTo(file)) {
-            temporary.delete();
-        }
+        replace(file(key, place), withChecksum(key, entry));
     }
 
-    private boolean write(long key, EntryWriter entry, File file) {
+    private boolean replace(File file, byte[] bytes) {
+        File temporary = new File(file + "." + ProcessHandle.current().pid() + "-" + System.nanoTime());
+        if (write(temporary, bytes) && temporary.renameTo(file)) {
+            return true;
+        }
+        temporary.delete();
+        return false;
+    }
+
+    private byte[] withChecksum(long key, EntryWriter entry) {
         byte[] content = entry.toBytes();
         byte[] bytes = Arrays.copyOf(content, content.length + Long.BYTES);
         long checksum = checksum(key, content, content.length);
         for (int i = bytes.length - 1; i >= content.length; i--, checksum >>>= Byte.SIZE) {
             bytes[i] = (byte) checksum;
         }
+        return bytes;
+    }
+
+    private boolean write(File file, byte[] bytes) {
         try {
             // Only the innermost folder is created again, because the permissions of the others have been checked.
             if ((folder.isDirectory() || folder.mkdir() || folder.isDirectory()) && usage.reserve(bytes.length)) {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -72,6 +73,48 @@ class DiskCacheTest {
         try (Stream<Path> files = Files.list(Objects.requireNonNull(file.getParent()))) {
             assertThat(files).containsExactly(file);
         }
+    }
+
+    @Test
+    void a_plain_file_is_returned_only_while_it_is_intact() throws Exception {
+        DiskCache cache = open();
+        assertThat(cache.readFile(1)).isNull();
+
+        cache.writeFile(1, new byte[] {1, 2, 3});
+        Path file = Objects.requireNonNull(cache.readFile(1)).toPath();
+        assertThat(file).hasBinaryContent(new byte[] {1, 2, 3});
+        assertThat(cache.withVersion(2).readFile(1)).isNull();
+
+        Files.write(file, new byte[] {1, 2, 4});
+        assertThat(cache.readFile(1)).isNull();
+    }
+
+    @Test
+    void a_fingerprint_is_remembered_only_after_its_file_has_settled(@TempDir Path other) throws Exception {
+        FileFingerprints fingerprints = new FileFingerprints(open());
+        File file = Files.writeString(other.resolve("modules"), "a").toFile();
+
+        long first = fingerprints.of(file, file.lastModified());
+        assertThat(entries()).isEmpty();
+        assertThat(fingerprints.of(file, Long.MAX_VALUE)).isEqualTo(first);
+        assertThat(entries()).hasSize(1);
+        assertThat(fingerprints.of(file)).isEqualTo(first);
+    }
+
+    @Test
+    void a_remembered_fingerprint_ends_with_a_write_that_keeps_the_size_and_the_date(@TempDir Path other)
+            throws Exception {
+        FileFingerprints fingerprints = new FileFingerprints(open());
+        Path file = Files.writeString(other.resolve("modules"), "a");
+        FileTime date = Files.getLastModifiedTime(file);
+        Object changed = Files.getAttribute(file, "unix:ctime");
+        long first = fingerprints.of(file.toFile(), Long.MAX_VALUE);
+
+        while (Files.getAttribute(file, "unix:ctime").equals(changed)) {
+            Files.setLastModifiedTime(Files.writeString(file, "b"), date);
+        }
+
+        assertThat(fingerprints.of(file.toFile())).isNotEqualTo(first);
     }
 
     @Test

@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.ProgramRun;
 import dev.ariadne.sim.RealJvm;
+import dev.ariadne.sim.agent.install.Agent;
+import dev.ariadne.sim.agent.install.Attacher;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.ProtectionDomain;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +53,50 @@ class CachedRunTest {
         String rejected = run(option);
         assertThat(result(rejected)).isEqualTo(expected);
         assertThat(rejected).containsOnlyOnce("Ariadne runs without its class cache: other users can write to");
+    }
+
+    @Test
+    void a_filled_cache_skips_only_the_loaded_classes_that_need_no_hooks(@TempDir Path folder) throws Exception {
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+        String[] options = {"-Dsim.cache=" + folder.resolve("cache"), "-Djava.io.tmpdir=" + temporary};
+
+        List<String> first = RealJvm.run(Retransformed.class, options).lines().toList();
+        List<String> second = RealJvm.run(Retransformed.class, options).lines().toList();
+
+        assertThat(first).contains("retransformed java/util/List", "retransformed java/util/Base64$Encoder");
+        assertThat(second)
+                .doesNotContain("retransformed java/util/List", "retransformed java/util/Base64$Encoder")
+                .contains(
+                        "retransformed java/util/ArrayList", // has hooks in its methods
+                        "retransformed java/util/Base64$Decoder", // has yet to run its initializer
+                        "retransformed org/junit/jupiter/api/io/CleanupMode");
+        assertThat(temporary).as("the jars of killed JVMs").isEmptyDirectory();
+    }
+
+    /** Prints the classes that the agent's installation retransforms, and ends like a killed JVM. */
+    static final class Retransformed {
+        public static void main(String[] arguments) throws Exception {
+            var unused = Base64.getEncoder();
+            for (String name : List.of("java.util.Base64$Decoder", "org.junit.jupiter.api.io.CleanupMode")) {
+                Class.forName(name, false, Retransformed.class.getClassLoader());
+            }
+            Method attach = Attacher.class.getDeclaredMethod("instrumentation");
+            attach.setAccessible(true);
+            ((Instrumentation) attach.invoke(null)).addTransformer(new Printer(), true);
+            Agent.install();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private static final class Printer implements ClassFileTransformer {
+        @Override
+        public byte @Nullable [] transform(
+                ClassLoader loader, String type, @Nullable Class<?> redefined, ProtectionDomain domain, byte[] file) {
+            if (redefined != null) {
+                System.out.println("retransformed ".concat(type));
+            }
+            return null;
+        }
     }
 
     private static List<Path> entries(Path folder) throws IOException {

@@ -9,20 +9,17 @@ import dev.ariadne.sim.agent.rewrite.Hierarchy;
 import dev.ariadne.sim.agent.rules.JdkRequirements;
 import dev.ariadne.sim.agent.rules.JdkRules;
 import dev.ariadne.sim.agent.rules.Rules;
+import dev.ariadne.sim.cache.DiskCache;
 import dev.ariadne.sim.hook.classes.IndirectCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +128,8 @@ public class Agent {
         Rules rules = JdkRules.all(host);
         Hierarchy hierarchy = new Hierarchy(Agent::file, type -> false);
         try {
-            addHooks(instrumentation);
+            AgentCache disk = AgentCache.open();
+            addHooks(instrumentation, disk == null ? null : disk.disk());
             open(instrumentation);
             for (String file : HookClasses.files()) {
                 if (host == HostSystem.LINUX && file.contains("/ForeignHost")) {
@@ -142,21 +140,12 @@ public class Agent {
                         file.substring(0, file.length() - ".class".length()).replace('/', '.'), isForThisJdk, null);
             }
             registerIndirectCalls(rules);
-            cache = RewriteCache.open();
+            cache = new RewriteCache(disk == null ? null : disk.disk());
             Transformer transformer = new Transformer(rules, hierarchy, cache);
             transformer.warmUp(
                     Objects.requireNonNull(file("java/util/Timer")),
                     Objects.requireNonNull(file("java/util/concurrent/atomic/AtomicBoolean")));
-            rules.load();
-            instrumentation.addTransformer(transformer, true);
-            List<Class<?>> loaded = new ArrayList<>();
-            for (Class<?> type : instrumentation.getAllLoadedClasses()) {
-                if (instrumentation.isModifiableClass(type) && transformer.concerns(type)) {
-                    loaded.add(type);
-                }
-            }
-            instrumentation.retransformClasses(loaded.toArray(Class<?>[]::new));
-            transformer.checkNoFailure();
+            new LoadedClasses(rules, transformer, disk).rewrite(instrumentation);
             JdkRequirements.check(rules);
             if (Jdwp.isLoaded()) {
                 DebuggerCalls.install();
@@ -171,11 +160,9 @@ public class Agent {
     }
 
     /** Appending to the boot class path ends the sharing of application classes, so a JVM that has an archive starts with the hooks there. */
-    static void addHooks(Instrumentation instrumentation) throws IOException {
+    static void addHooks(Instrumentation instrumentation, @Nullable DiskCache disk) throws IOException {
         if (ClassLoader.getPlatformClassLoader().getResource(HookClasses.FOLDER + "Gone.class") == null) {
-            Path hooks = AgentJars.hooks();
-            hooks.toFile().deleteOnExit();
-            instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(hooks.toFile()));
+            AgentJars.appendHooks(instrumentation, disk);
         }
     }
 

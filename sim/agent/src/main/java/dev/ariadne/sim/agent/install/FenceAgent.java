@@ -131,7 +131,7 @@ public final class FenceAgent implements ClassFileTransformer {
     /** @throws IllegalStateException if the JDK lacks a method that needs a check */
     public static void install() throws IOException, ClassNotFoundException, UnmodifiableClassException {
         Instrumentation instrumentation = Attacher.instrumentation();
-        Agent.addHooks(instrumentation);
+        Agent.addHooks(instrumentation, null);
         FenceAgent agent = new FenceAgent();
         Set<Class<?>> classes = new LinkedHashSet<>();
         for (Check check : OF_JDK) {

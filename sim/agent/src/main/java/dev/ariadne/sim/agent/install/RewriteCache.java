@@ -3,18 +3,15 @@ package dev.ariadne.sim.agent.install;
 import dev.ariadne.sim.agent.rewrite.Hierarchy;
 import dev.ariadne.sim.agent.rewrite.RewrittenClass;
 import dev.ariadne.sim.agent.rules.Rules;
-import dev.ariadne.sim.cache.CacheSettings;
 import dev.ariadne.sim.cache.DiskCache;
 import dev.ariadne.sim.cache.EntryReader;
 import dev.ariadne.sim.cache.EntryWriter;
 import dev.ariadne.sim.cache.Fingerprint;
-import dev.ariadne.sim.cache.UnusableCacheException;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.classes.ClassShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 
@@ -40,20 +37,6 @@ final class RewriteCache {
 
     RewriteCache(@Nullable DiskCache disk) {
         this.disk = disk;
-    }
-
-    /** Opens the cache that the user has configured. If that fails, prints the reason, because the tests can run without a cache. */
-    static RewriteCache open() {
-        try {
-            CacheSettings settings = CacheSettings.of(System::getProperty, System::getenv);
-            OptionalLong version = settings == null ? OptionalLong.empty() : RewriterVersion.current();
-            return settings == null || version.isEmpty()
-                    ? OFF
-                    : new RewriteCache(DiskCache.open(settings, version.getAsLong()));
-        } catch (UnusableCacheException e) {
-            System.err.println("Ariadne runs without its class cache: " + e.getMessage());
-            return OFF;
-        }
     }
 
     /**

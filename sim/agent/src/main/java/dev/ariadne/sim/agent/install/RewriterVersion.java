@@ -4,6 +4,7 @@ import dev.ariadne.sim.agent.HookClasses;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.cache.EntryWriter;
+import dev.ariadne.sim.cache.FileFingerprints;
 import dev.ariadne.sim.cache.Fingerprint;
 import java.io.File;
 import java.io.FileInputStream;
@@ -27,13 +28,13 @@ final class RewriterVersion {
     private RewriterVersion() {}
 
     /** Returns the fingerprint of these inputs, or nothing if one of them cannot be identified. */
-    static OptionalLong current() {
+    static OptionalLong current(FileFingerprints files) {
         if (replacesJdkClasses(Jdwp.jvmOptions())) {
             return OptionalLong.empty();
         }
         EntryWriter inputs = new EntryWriter();
         try {
-            addJdk(new File(System.getProperty("java.home")), inputs);
+            addJdk(new File(System.getProperty("java.home")), files, inputs);
             inputs.strings(SharedClasses.configuration());
             addCode(locationOf(Agent.class), OWN_PACKAGES, inputs);
             String asm = ClassReader.class.getPackageName().replace('.', '/') + "/";
@@ -54,11 +55,9 @@ final class RewriterVersion {
     }
 
     /** Adds the contents of all classes of the JDK. Unlike a timestamp, they stay the same when a CI job installs the JDK again. */
-    static void addJdk(File home, EntryWriter inputs) throws IOException {
+    static void addJdk(File home, FileFingerprints files, EntryWriter inputs) throws IOException {
         inputs.string(System.getProperty("java.vm.vendor") + " " + System.getProperty("java.runtime.version"));
-        try (InputStream in = new FileInputStream(new File(home, "lib/modules"))) {
-            inputs.number(Fingerprint.of(in));
-        }
+        inputs.number(files.of(new File(home, "lib/modules")));
     }
 
     private static File locationOf(Class<?> type) throws IOException, URISyntaxException {
@@ -82,9 +81,8 @@ final class RewriterVersion {
                 ZipEntry entry = entries.nextElement();
                 String name = entry.getName();
                 if (isIn(packages, name)) {
-                    try (InputStream in = jar.getInputStream(entry)) {
-                        inputs.number(Fingerprint.of(in.readAllBytes()));
-                    }
+                    inputs.number(entry.getCrc());
+                    inputs.number(entry.getSize());
                 }
             }
         }

@@ -14,7 +14,6 @@ import dev.ariadne.sim.agent.rewrite.RewrittenClass;
 import dev.ariadne.sim.agent.rules.JdkRequirements;
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.hook.classes.ClassShape;
-import dev.ariadne.sim.hook.classes.InitHooks;
 import dev.ariadne.sim.hook.classes.LinkOrder;
 import dev.ariadne.sim.hook.classes.ProgramLoader;
 import dev.ariadne.sim.hook.classes.ProgramLoader.Definition;
@@ -22,13 +21,12 @@ import dev.ariadne.sim.hook.classes.ProgramLoaders;
 import dev.ariadne.sim.library.JacocoProbes;
 import dev.ariadne.sim.library.Mockito;
 import dev.ariadne.sim.library.TestLibraries;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
 import java.nio.charset.StandardCharsets;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +54,8 @@ final class Transformer implements ClassFileTransformer {
     private @Nullable String failedType;
 
     private volatile @Nullable Throwable failure;
+    private volatile @Nullable Map<String, byte[]> results;
+    private volatile boolean isLoading;
 
     Transformer(Rules rules, Hierarchy hierarchy, RewriteCache cache) {
         this.cache = cache;
@@ -75,32 +75,37 @@ final class Transformer implements ClassFileTransformer {
         rules.matched.clear();
     }
 
-    /** Whether a class that is already loaded must be rewritten. */
-    boolean concerns(Class<?> loaded) throws IOException {
-        String type = loaded.getName().replace('.', '/');
-        if (!isShared(loaded.getClassLoader(), type)) {
-            return false;
-        }
-        if (Thread.class.isAssignableFrom(loaded) || rules.concerns(type) || AssertionReports.concerns(type)) {
-            return true;
-        }
-        try (InputStream in = loaded.getResourceAsStream("/" + type + ".class")) {
-            byte[] file = in == null ? null : in.readAllBytes();
-            return file != null
-                    && (References.toCallsOf(new ClassReader(file), rules, Journal.DIRECT)
-                            || sharesMonitorsWithItsThread(type, new ClassReader(file))
-                            || (TestLibraries.isShared(type)
-                                    && hasInitializer(file)
-                                    && InitHooks.awaitsInitialization(loaded)));
-        }
+    /**
+     * Returns a map that receives the resulting file of each shared class until {@link #endInstallation}. Until {@link #endLoading}, a new class gets
+     * the same code as a class that was loaded earlier, which saves the JVM a retransformation.
+     */
+    Map<String, byte[]> beginInstallation() {
+        Map<String, byte[]> files = new ConcurrentHashMap<>();
+        results = files;
+        isLoading = true;
+        return files;
+    }
+
+    void endLoading() {
+        isLoading = false;
+    }
+
+    void endInstallation() {
+        results = null;
+    }
+
+    /** Returns the file that a retransformation of a shared class would give. */
+    byte[] rewriteLoaded(String type, byte[] file) {
+        byte[] rewritten = new SharedRewriter(type, file, true).rewriteFile(new ClassReader(file), hierarchy);
+        return rewritten.length == 0 ? file : rewritten;
     }
 
     /** If a class of a test library starts a thread, that thread could block on one of its monitors where the scheduler cannot see it. */
-    private static boolean sharesMonitorsWithItsThread(String type, ClassReader reader) {
+    static boolean sharesMonitorsWithItsThread(String type, ClassReader reader) {
         return TestLibraries.isShared(type) && References.toThreadStart(reader);
     }
 
-    private static boolean isShared(@Nullable ClassLoader loader, String type) {
+    static boolean isShared(@Nullable ClassLoader loader, String type) {
         if (TestLibraries.isShared(type)) {
             return loader != null;
         }
@@ -131,11 +136,15 @@ final class Transformer implements ClassFileTransformer {
             return null;
         }
         try {
-            boolean isLoaded = redefined != null && !rewrittenFirst.contains(type);
+            boolean isLoaded = redefined == null ? isLoading && loader == null : !rewrittenFirst.contains(type);
             byte[] source = redefined != null && Mockito.contains(type) ? JacocoProbes.disconnect(file) : null;
             byte[] rewritten = rewriteShared(type, source == null ? file : source, isLoaded);
             if (!isLoaded) {
                 rewrittenFirst.add(type);
+            }
+            Map<String, byte[]> files = results;
+            if (files != null) {
+                files.put(type, rewritten == null ? file : rewritten);
             }
             return rewritten == null ? source : rewritten;
         } catch (RuntimeException | Error e) {
@@ -212,7 +221,7 @@ final class Transformer implements ClassFileTransformer {
         }
     }
 
-    private static boolean hasInitializer(byte[] file) {
+    static boolean hasInitializer(byte[] file) {
         for (int i = 0; i + INITIALIZER.length <= file.length; i++) {
             if (file[i] == '<' && Arrays.equals(file, i, i + INITIALIZER.length, INITIALIZER, 0, INITIALIZER.length)) {
                 return true;

@@ -289,9 +289,14 @@ public final class Rules {
         return className.startsWith("java/lang/") && !className.equals("java/lang/StringBuffer");
     }
 
+    /** Whether a rule names a class itself, and not only a prefix. */
+    public boolean names(String className) {
+        return searched.contains(className);
+    }
+
     /** Whether a class of the JDK is to be rewritten. */
     public boolean concerns(String className) {
-        if (searched.contains(className)) {
+        if (names(className)) {
             return true;
         }
         for (int i = 0; i < searchedPrefixes.size(); i++) { // an iterator's class could be the one being loaded

@@ -10,6 +10,7 @@ import dev.ariadne.sim.agent.rewrite.RewrittenClass;
 import dev.ariadne.sim.cache.CacheSettings;
 import dev.ariadne.sim.cache.DiskCache;
 import dev.ariadne.sim.cache.EntryWriter;
+import dev.ariadne.sim.cache.FileFingerprints;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -255,14 +256,14 @@ class RewriteCacheTest {
                 zip.write(changed == 2 ? 'b' : 'a');
             }
             EntryWriter inputs = new EntryWriter();
-            RewriterVersion.addJdk(folder.toFile(), inputs);
+            RewriterVersion.addJdk(folder.toFile(), new FileFingerprints(disk()), inputs);
             RewriterVersion.addCode(folder.toFile(), List.of("lib/"), inputs);
             RewriterVersion.addCode(jar.toFile(), List.of("lib/"), inputs);
             versions.add(Arrays.toString(inputs.toBytes()));
         }
 
         assertThat(versions).doesNotHaveDuplicates();
-        assertThat(RewriterVersion.current()).isPresent();
+        assertThat(RewriterVersion.current(new FileFingerprints(disk()))).isPresent();
         assertThat(RewriterVersion.replacesJdkClasses(List.of("--patch-module=java.base=x")))
                 .isTrue();
     }
