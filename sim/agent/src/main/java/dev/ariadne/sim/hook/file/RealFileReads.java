@@ -53,9 +53,14 @@ public final class RealFileReads {
     }
 
     static void usesName(String path) {
-        if (isInTest() && !PATHS.contains(path) && isCalledByTest()) {
+        if (isInTest() && !isOwnClass(path) && !PATHS.contains(path) && isCalledByTest()) {
             PATHS.add(path);
         }
+    }
+
+    /** A class loader looks for each of Ariadne's classes in the test's folders first, and a stack trace for each lookup would be costly. */
+    private static boolean isOwnClass(String path) {
+        return path.endsWith(".class") && path.replace('\\', '/').contains("/dev/ariadne/sim/");
     }
 
     private static boolean isInTest() {
