@@ -2,7 +2,6 @@ package dev.ariadne.sim.text;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.Locale;
 
 /** Formats counts, times and durations in the same way in every locale. */
 public final class Quantities {
@@ -10,12 +9,12 @@ public final class Quantities {
 
     /** Formats a simulated time in milliseconds, without the unit. */
     public static String millis(long nanos) {
-        return String.format(Locale.ROOT, "%,d.%03d", nanos / 1_000_000, nanos / 1_000 % 1_000);
+        return grouped(nanos / 1_000_000) + "." + thousandths(nanos / 1_000);
     }
 
     /** Formats a simulated time, such as "3.865 s". */
     public static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%d.%03d s", nanos / 1_000_000_000, nanos / 1_000_000 % 1_000);
+        return nanos / 1_000_000_000 + "." + thousandths(nanos / 1_000_000) + " s";
     }
 
     /** Formats a duration with three significant digits, such as "1.25 s" or "40 ms". */
@@ -25,7 +24,20 @@ public final class Quantities {
 
     /** Returns a number followed by a noun in the singular or the regular plural. */
     public static String count(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+        return grouped(count) + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Separates the thousands with commas. {@link String#format} would load the JDK's locale data, which takes longer than a short test. */
+    private static String grouped(long number) {
+        StringBuilder text = new StringBuilder().append(number);
+        for (int at = text.length() - 3; at > (number < 0 ? 1 : 0); at -= 3) {
+            text.insert(at, ',');
+        }
+        return text.toString();
+    }
+
+    private static String thousandths(long number) {
+        return Long.toString(1_000 + Math.abs(number % 1_000)).substring(1);
     }
 
     /** Formats a number with three significant digits, or as a whole number if it is at least 100. */

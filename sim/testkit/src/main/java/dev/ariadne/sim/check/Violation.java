@@ -1,6 +1,6 @@
 package dev.ariadne.sim.check;
 
-import java.util.Locale;
+import dev.ariadne.sim.text.Quantities;
 
 /**
  * A failed check.
@@ -11,6 +11,6 @@ import java.util.Locale;
 public record Violation(String check, long at, String detail) {
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%s  at %,d.%03d ms  %s", check, at / 1_000_000, at / 1_000 % 1_000, detail);
+        return check + "  at " + Quantities.millis(at) + " ms  " + detail;
     }
 }
