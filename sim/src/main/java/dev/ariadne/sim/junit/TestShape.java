@@ -2,7 +2,6 @@ package dev.ariadne.sim.junit;
 
 import static org.junit.platform.commons.support.ModifierSupport.isStatic;
 
-import com.google.common.reflect.TypeToken;
 import dev.ariadne.sim.harness.Sim;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -168,7 +168,20 @@ record TestShape(List<Class<?>> instanceTypes) {
 
     /** Returns the instance types with all their superclasses and interfaces. */
     private Stream<Class<?>> types() {
-        return instanceTypes.stream().flatMap(owner -> TypeToken.of(owner).getTypes().rawTypes().stream());
+        Set<Class<?>> types = new LinkedHashSet<>();
+        for (Class<?> owner : instanceTypes) {
+            addWithSupertypes(owner, types);
+        }
+        return types.stream();
+    }
+
+    private static void addWithSupertypes(@Nullable Class<?> type, Set<Class<?>> types) {
+        if (type != null && types.add(type)) {
+            for (Class<?> implemented : type.getInterfaces()) {
+                addWithSupertypes(implemented, types);
+            }
+            addWithSupertypes(type.getSuperclass(), types);
+        }
     }
 
     private Stream<Field> fields() {

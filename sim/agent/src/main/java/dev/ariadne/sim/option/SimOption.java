@@ -369,21 +369,29 @@ public enum SimOption {
     /** The description for the manual, in Markdown. */
     public final String description;
 
+    private final String variable;
+
     SimOption(String property, Type type, Scope scope, String examples, String description) {
         this.property = property;
         this.type = type;
         this.scope = scope;
         this.examples = examples;
         this.description = description;
+        variable = variableOf(property);
     }
 
     /** Returns the environment variable that corresponds to a system property. */
     public static String variableOf(String property) {
-        return property.replaceAll("(?=[A-Z])|[.-]", "_").toUpperCase(Locale.ROOT);
+        StringBuilder variable = new StringBuilder();
+        for (int i = 0; i < property.length(); i++) {
+            char next = property.charAt(i);
+            variable.append(next >= 'A' && next <= 'Z' ? "_" : "").append(next == '.' || next == '-' ? '_' : next);
+        }
+        return variable.toString().toUpperCase(Locale.ROOT);
     }
 
     public String variable() {
-        return variableOf(property);
+        return variable;
     }
 
     /** Returns the value of the system property, or else that of the environment variable. */

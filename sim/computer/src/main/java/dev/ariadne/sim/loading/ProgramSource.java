@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,14 +56,21 @@ public final class ProgramSource {
      * @param parent finds the class files and resources
      */
     public static synchronized ProgramSource of(ClassLoader parent, RewriteOptions options) {
-        Map<Object, Object> attachments = ProgramLoaders.attachments(parent);
-        String key = ProgramSource.class.getName() + options;
-        ProgramSource source = (ProgramSource) attachments.get(key);
-        if (source == null) {
-            source = new ProgramSource(parent, options);
-            attachments.put(key, source);
+        Variants variants = (Variants)
+                ProgramLoaders.attachments(parent).computeIfAbsent(Variants.class.getName(), any -> new Variants());
+        for (ProgramSource known : variants.sources) {
+            if (known.options.equals(options)) {
+                return known;
+            }
         }
+        ProgramSource source = new ProgramSource(parent, options);
+        variants.sources.add(source);
         return source;
+    }
+
+    /** The programs of one loader, which differ in their options. */
+    private static final class Variants {
+        final List<ProgramSource> sources = new ArrayList<>();
     }
 
     /** Returns the program of another loader, rewritten in the same way as this program. */

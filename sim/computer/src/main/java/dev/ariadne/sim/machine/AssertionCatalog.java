@@ -21,9 +21,12 @@ import java.util.TreeSet;
  * transitively. A class that uses Ariadne is test code, and often holds the code of several tests, so only its called methods count.
  */
 final class AssertionCatalog {
-    /** The key is the array of a class file, which lives as long as its program. */
-    private static final LoadingCache<byte[], DeclaredAssertions> PARSED =
-            CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(DeclaredAssertions::new));
+    /** Only a program with the SDK loads this class and Guava's cache. */
+    private static final class Parsed {
+        /** The key is the array of a class file, which lives as long as its program. */
+        static final LoadingCache<byte[], DeclaredAssertions> BY_FILE =
+                CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(DeclaredAssertions::new));
+    }
 
     private final UserClasses classes;
     private final Set<Member> seen = new LinkedHashSet<>();
@@ -73,7 +76,7 @@ final class AssertionCatalog {
     private Optional<DeclaredAssertions> read(String type) {
         return ProgramSource.isShared(type)
                 ? Optional.empty()
-                : classes.fileOf(type.replace('/', '.')).map(PARSED::getUnchecked);
+                : classes.fileOf(type.replace('/', '.')).map(Parsed.BY_FILE::getUnchecked);
     }
 
     private void add(Member member) {

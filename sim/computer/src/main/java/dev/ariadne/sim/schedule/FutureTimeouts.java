@@ -1,5 +1,6 @@
 package dev.ariadne.sim.schedule;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.MapMaker;
 import com.google.common.math.LongMath;
 import dev.ariadne.sim.schedule.Timeouts.Timeout;
@@ -14,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FutureTimeouts {
     private final Timeouts timeouts = new Timeouts();
-    private final Map<Object, Deadline> earliest = new MapMaker().weakKeys().makeMap();
+
+    /** Most runs have no such timeout. */
+    private final Supplier<Map<Object, Deadline>> earliest =
+            Suppliers.memoize(() -> new MapMaker().weakKeys().makeMap());
 
     private record Deadline(long time, @Nullable Timeout timeout) {}
 
@@ -25,14 +29,14 @@ public final class FutureTimeouts {
         Deadline added = new Deadline(
                 LongMath.saturatedAdd(now, nanos),
                 Timeouts.isRelevant(nanos) ? timeouts.begin(site, nanos, line) : null);
-        Deadline known = earliest.get(future);
+        Deadline known = earliest.get().get(future);
         if (known == null || added.time < known.time) {
-            earliest.put(future, added);
+            earliest.get().put(future, added);
         }
     }
 
     public void expired(Object future) {
-        Deadline deadline = earliest.remove(future);
+        Deadline deadline = earliest.get().remove(future);
         if (deadline != null && deadline.timeout != null) {
             deadline.timeout.expired();
         }

@@ -58,11 +58,17 @@ public final class LoaderInternals {
 
     /** @param attributes the title, version and vendor of the specification, and then those of the implementation */
     public static void definePackage(ClassLoader loader, String name, List<@Nullable String> attributes) {
-        List<@Nullable Object> arguments = new ArrayList<>(List.of(loader, name));
-        arguments.addAll(attributes);
-        arguments.add(null); // the package is not sealed
         try {
-            DEFINE_PACKAGE.invokeWithArguments(arguments);
+            Package unused = (Package) DEFINE_PACKAGE.invokeExact(
+                    loader,
+                    name,
+                    attributes.get(0),
+                    attributes.get(1),
+                    attributes.get(2),
+                    attributes.get(3),
+                    attributes.get(4),
+                    attributes.get(5),
+                    (URL) null); // the package is not sealed
         } catch (Throwable e) {
             throw Privileged.rethrow(e);
         }

@@ -162,7 +162,8 @@ public final class AcceptedFile {
 
     private static String read(Path file) {
         try {
-            return FileText.decodeLeniently(bytesOf(file)); // a comment may be in another encoding
+            // A comment may be in another encoding.
+            return Files.exists(file) ? FileText.decodeLeniently(bytesOf(file)) : "";
         } catch (IOException e) {
             throw new BadSettingException("Cannot read " + file + ": " + e.getMessage());
         }

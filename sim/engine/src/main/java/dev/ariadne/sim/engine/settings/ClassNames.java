@@ -1,12 +1,13 @@
 package dev.ariadne.sim.engine.settings;
 
-import com.google.common.collect.ImmutableMultiset;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /** Detects test classes that have the same name in different packages. They must not share an output folder or a replay command. */
 final class ClassNames {
     /** The file names of the classes below each directory of the class path. */
-    private static final Map<Path, ImmutableMultiset<String>> FILES = new ConcurrentHashMap<>();
+    private static final Map<Path, List<String>> FILES = new ConcurrentHashMap<>();
 
     private ClassNames() {}
 
@@ -27,18 +28,17 @@ final class ClassNames {
             return false;
         }
         try {
-            return FILES.computeIfAbsent(Path.of(source.getLocation().toURI()), ClassNames::list)
-                            .count(name + ".class")
-                    > 1;
+            List<String> files =
+                    FILES.computeIfAbsent(Path.of(source.getLocation().toURI()), ClassNames::list);
+            return Collections.frequency(files, name + ".class") > 1;
         } catch (URISyntaxException | UncheckedIOException e) {
             return true; // the full name is always correct
         }
     }
 
-    private static ImmutableMultiset<String> list(Path root) {
+    private static List<String> list(Path root) {
         try (Stream<Path> files = Files.walk(root)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .collect(ImmutableMultiset.toImmutableMultiset());
+            return files.map(file -> String.valueOf(file.getFileName())).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

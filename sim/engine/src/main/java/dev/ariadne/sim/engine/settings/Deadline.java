@@ -19,13 +19,8 @@ public final class Deadline {
         }
 
         Limit share(int percent) {
-            return new Limit(
-                    clock,
-                    clock.getAsLong()
-                            + Duration.ofNanos(leftNanos())
-                                    .multipliedBy(percent)
-                                    .dividedBy(100)
-                                    .toNanos());
+            long left = leftNanos();
+            return new Limit(clock, clock.getAsLong() + left / 100 * percent + left % 100 * percent / 100);
         }
     }
 
