@@ -16,9 +16,12 @@ public final class ThreadSchedules implements Scheduler.Source {
     private static final int DATA_RACE_RUNS_MIN = 3;
 
     /** After the first of those seeds, they get this much {@linkplain Simulator#work work}, which takes a few CPU-seconds, and a share of all work. */
-    private static final long DATA_RACE_WORK_MIN = 4_000_000;
+    private static final long DATA_RACE_WORK_MIN = 10_000_000;
 
-    private static final int DATA_RACE_WORK_ONE_IN = 16;
+    private static final int DATA_RACE_WORK_ONE_IN = 8;
+
+    /** A search for data races makes a run about this much more expensive. */
+    private static final int DATA_RACE_COST = 3;
 
     /** Every second dense run has stalls, and one in this many searches for data races, beginning with the third. */
     private static final int DATA_RACES_ONE_IN = 4;
@@ -94,9 +97,9 @@ public final class ThreadSchedules implements Scheduler.Source {
         return Optional.of(mayReload && index % DATA_RACES_ONE_IN == 2 ? run.searchingDataRaces() : run);
     }
 
-    /** The latest runs may not have ended, so each counts as an average run. */
+    /** The latest runs may not have ended, so the cost of each is estimated from the average run. */
     private boolean hasWorkLeft() {
-        long used = (dataRaceRuns + 1L) * (work / Math.max(1, endedRuns));
+        long used = (dataRaceRuns + 1L) * DATA_RACE_COST * (work / Math.max(1, endedRuns));
         return dataRaceRuns == 0 || used <= DATA_RACE_WORK_MIN + work / DATA_RACE_WORK_ONE_IN;
     }
 
