@@ -6,6 +6,7 @@ import dev.ariadne.sim.text.KnownValues.Value;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,6 +38,9 @@ public final class Secrets {
             .flatMap(option -> Stream.of(option.property, option.variable()))
             .toList();
 
+    /** Names and short messages repeat, whereas the lines of a trace do not. */
+    private static final int REPEATED_LENGTH_MAX = 48;
+
     private static final KnownValues KNOWN = new KnownValues();
     private static final Masks MASKS = new Masks();
 
@@ -53,6 +58,14 @@ public final class Secrets {
     /** Returns the text with a {@linkplain Masks mask} in place of each secret. */
     public static String mask(String text) {
         return replace(text, secretsIn(text));
+    }
+
+    /** Returns a faster {@link #mask} for the many texts of one file. Their secrets must have been learned. */
+    public static UnaryOperator<String> masker() {
+        learnOwnProperties();
+        Map<String, String> masked = new HashMap<>();
+        UnaryOperator<String> mask = text -> replace(text, withCredentials(text, knownIn(text)));
+        return text -> text.length() <= REPEATED_LENGTH_MAX ? masked.computeIfAbsent(text, mask) : mask.apply(text);
     }
 
     /** Masks only the learned values. It suits code and markup, in which {@code token=x} need not be a credential. */
@@ -147,6 +160,10 @@ public final class Secrets {
 
     private static List<Match> learnedIn(String text) {
         learnOwnProperties();
+        return knownIn(text);
+    }
+
+    private static List<Match> knownIn(String text) {
         List<Match> found = KNOWN.find(text);
         if (!found.isEmpty() && text.contains(Masks.STARS)) {
             BitSet masked = new BitSet();
@@ -157,7 +174,11 @@ public final class Secrets {
     }
 
     private static List<Match> secretsIn(String text) {
-        List<Match> found = new ArrayList<>(learnedIn(text));
+        return withCredentials(text, learnedIn(text));
+    }
+
+    private static List<Match> withCredentials(String text, List<Match> learned) {
+        List<Match> found = new ArrayList<>(learned);
         for (CredentialSyntax.Span place : CredentialSyntax.find(text)) {
             if (!place.mayBeProse() || KNOWN.contains(place.in(text))) {
                 found.add(new Match(place.start(), place.end(), new Value("", "")));

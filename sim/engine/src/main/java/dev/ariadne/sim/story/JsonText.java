@@ -29,7 +29,11 @@ public final class JsonText {
 
     /** Returns JSON for a report, whose strings have no {@link Secrets}. */
     static String masked(Object value) {
-        return of(value, "", Secrets::mask);
+        return masked(value, Secrets.masker());
+    }
+
+    static String masked(Object value, UnaryOperator<String> masker) {
+        return of(value, "", masker);
     }
 
     private static String of(@Nullable Object value, String indent, UnaryOperator<String> mask) {

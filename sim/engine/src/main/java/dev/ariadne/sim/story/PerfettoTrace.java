@@ -5,6 +5,7 @@ import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
 import dev.ariadne.sim.story.TimelineEntry.EntryKey;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Secrets;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Converts a run to Chrome's trace event format, which Perfetto reads. A machine is a process, with a track for its state and one for each
@@ -39,6 +41,7 @@ public final class PerfettoTrace {
     private final Chronicle chronicle;
     private final List<TimelineEntry> entries;
     private final long endNanos;
+    private final UnaryOperator<String> masker = Secrets.masker();
     private final List<String> events = new ArrayList<>();
 
     /** The IDs of the processes and threads. They come from one sequence, as on Linux. */
@@ -196,6 +199,6 @@ public final class PerfettoTrace {
     }
 
     private void add(Map<String, Object> event) {
-        events.add(JsonText.masked(event));
+        events.add(JsonText.masked(event, masker));
     }
 }

@@ -11,11 +11,13 @@
  *   <li>{@code FaultShrinking} removes the faults that the failure does not need, and the smallest run is repeated with a trace.
  *   <li>An {@code Investigation} removes each remaining fault to get a passing run, and tests the possible causes by intervention.
  *   <li>If nothing explains the failure yet, {@code ScheduleShrinker} finds the thread switches that it needs, and that run is investigated instead.
- *   <li>The investigation shortens and moves the faults, and collects the evidence.
+ *   <li>The investigation collects the evidence. It first shortens and moves the faults, unless runs are slow and the cause is known.
  *   <li>{@code SimilarFailures} shrinks other runs of the same finding, which may show other bugs.
  * </ol>
  *
- * <p>The stages share one {@code RunBudget}, which counts simulated events. An early stage may use only a share of it, because a minimal plan without
+ * <p>The stages share their {@code PerformedRuns}, and trace a run only as far as they read its events. A replay reuses the {@code SavedReports}.
+ *
+ * <p>The stages also share one {@code RunBudget}, which counts simulated events. An early stage may use only a share of it, because a minimal plan without
  * evidence helps less than the reverse. The result is one {@code Diagnosis}, from which the text, the JSON and the page are rendered.
  */
 @Internal

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes a trace to a file, omitting the middle of a very long one. It writes only in {@link #close}, when the {@link Secrets} of the whole run are known,
@@ -43,9 +44,10 @@ public final class TraceFile implements Closeable {
         if (omitted > 0) {
             last.addFirst("... " + omitted + " lines omitted ...");
         }
+        UnaryOperator<String> masker = Secrets.masker();
         try (out) {
             for (String line : Iterables.concat(first, last)) {
-                out.write(Secrets.mask(line));
+                out.write(masker.apply(line));
                 out.newLine();
             }
         }

@@ -69,6 +69,9 @@
  * run is a series if that holds more trials than a pack. The run itself starts each fault of a series once the system has recovered, and the trials
  * whose steps it has not reached return to the queue.
  *
+ * <p>A busy test boots quickly, but its healthy seconds are expensive. Its series may fill the window, and its first round has brief outages. The
+ * clients keep their own pace, because longer pauses could break a correct test, for example one that renews a lease.
+ *
  * <p>The first series has the faults that need no restart, such as pauses and resets, because they are cheap. Such series then alternate with the kills
  * of the first stage. A later fault can hide the effect of an earlier one, so the next round gives each fault a run of its own.
  *
