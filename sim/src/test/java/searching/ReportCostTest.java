@@ -3,6 +3,8 @@ package searching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import com.google.common.collect.ObjectArrays;
 import dev.ariadne.sim.engine.settings.BuildTool;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -84,7 +86,7 @@ class ReportCostTest {
 
     /** Returns the runs since the last call. */
     private static List<String> runs() {
-        String all = System.clearProperty(RUNS);
+        String all = Strings.nullToEmpty(System.clearProperty(RUNS));
         return Splitter.on(' ').omitEmptyStrings().splitToList(all);
     }
 
@@ -125,6 +127,16 @@ class ReportCostTest {
         System.setProperty(SYNCS, "false");
         assertThat(LAUNCHES.report("appends", replayOf(report))).contains("it interrupted thread");
         assertThat(runs()).anyMatch(run -> run.startsWith("traced"));
+    }
+
+    @Test
+    void replay_with_a_second_run_is_never_taken_from_a_saved_report() {
+        String[] options = ObjectArrays.concat(replayOf(LAUNCHES.report("appends", "failures=1")), "without=1");
+        for (int replay = 0; replay < 2; replay++) {
+            var unused = runs();
+            assertThat(LAUNCHES.report("appends", options)).contains("losses in the journal");
+            assertThat(runs()).anyMatch(run -> run.startsWith("traced"));
+        }
     }
 
     @Test

@@ -340,6 +340,8 @@ class FirstRunTest {
         String text = "ariadne-plan 1\nscenario sim\nseed 1\nknob workload.request-races true\nend\n";
         Path plan = Files.writeString(folder.resolve("old.plan"), text);
         SAMPLES.report("race", "plan=" + plan, "shrink=0"); // saves the effects
+        Files.delete(Path.of(
+                "target", "sim", ReplayLine.nameOf(Samples.class) + ".race", "1.html")); // discards the saved report
         takeConsole();
 
         SAMPLES.report("race", "plan=" + plan, "shrink=0");

@@ -235,12 +235,15 @@ final class OnMachineRunner {
     }
 
     private SimFailure diagnose(RunResult failed, long shrinkBudget) {
-        return savedReports.reportOf(failed).orElseGet(() -> {
+        // A search must shrink its failure, even if a replay has reported the same run.
+        Optional<SimFailure> saved =
+                shrinkBudget == 0 && options.isReplay() ? savedReports.reportOf(failed) : Optional.empty();
+        return saved.orElseGet(() -> {
             FailureReport.announce(failed, runner);
             Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).until(deadline.or(chosen));
             Diagnosis diagnosis = (passedRuns > 0 ? diagnoser.ofFlakyTest() : diagnoser).ofRun(failed);
             SimFailure report = FailureReport.publish(diagnosis, runner);
-            savedReports.save(diagnosis, report);
+            savedReports.save(diagnosis, report, test.timeLimit().isPresent());
             return report;
         });
     }

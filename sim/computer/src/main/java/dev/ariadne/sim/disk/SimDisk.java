@@ -413,4 +413,10 @@ public final class SimDisk implements Disk {
     public DiskFaults faults() {
         return faults;
     }
+
+    /** Returns the bytes that the files occupy. */
+    @Internal
+    public long usedBytes() {
+        return calls.used();
+    }
 }

@@ -223,7 +223,7 @@ final class Waits {
 
     void sleep(long nanos) throws InterruptedException {
         checkSleepInterrupt();
-        long longest = threads.schedule.longestHoldNanos();
+        long longest = Math.min(threads.schedule.longestHoldNanos(), IdleTicks.SLEEP_NANOS_MAX);
         boolean isMerged = !threads.owner.runsTestCode()
                 && !thread.operationWaits.isInOperation()
                 && ticks.mayOversleep(nanos, longest)

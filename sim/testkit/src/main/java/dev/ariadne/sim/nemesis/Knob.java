@@ -78,7 +78,7 @@ public enum Knob {
             "scheduling",
             RANDOM,
             "With `random`, the seed generates thread switches. With `planned`, the run has only those of the plan."),
-    MERGED_TICKS("merged-ticks", NEW_RUNS, "An idle timer wheel of a server sleeps for as long as the longest hold."),
+    MERGED_TICKS("merged-ticks", NEW_RUNS, "An idle timer wheel of a server sleeps for up to 16 ms at once."),
     COMPLETE_OUTAGES("complete-outages", "Outages can outlast their fault window, unless the test sets only `during`."),
 
     STARTUP_END(

@@ -201,6 +201,7 @@ public record RunSpec(Plan given, Branch branch) {
                         || Knob.PRIORITIES.matches(name)
                         || Knob.LATE_THREADS.matches(name)
                         || Knob.STALLS.matches(name)
+                        || Knob.MERGED_TICKS.matches(name)
                         || (isOfCostlySweep(name) && load() != Load.LIGHT_IF_COSTLY)
                         || Knob.PAUSED_ROUNDS.matches(name)
                         || (isDense() && (Knob.DENSE_RUN.matches(name) || Knob.RANDOM_ROUNDS.matches(name)))));

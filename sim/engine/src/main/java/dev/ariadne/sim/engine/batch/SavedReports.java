@@ -2,6 +2,7 @@ package dev.ariadne.sim.engine.batch;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
+import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.engine.report.Diagnosis;
 import dev.ariadne.sim.engine.report.SimFailure;
 import dev.ariadne.sim.engine.run.RunResult;
@@ -36,7 +37,7 @@ public final class SavedReports {
     /** A run with less {@linkplain RunResult#work work} is examined again in about the time that the checksums of the code take. */
     private static final long WORK_MIN = 200_000;
 
-    /** These options only select runs. Any other option may change a report. */
+    /** These options only select or limit runs. Any other option may change a report. */
     private static final Set<SimOption> OF_SEARCH = Sets.immutableEnumSet(
             SimOption.SEEDS,
             SimOption.SEED,
@@ -50,14 +51,22 @@ public final class SavedReports {
             SimOption.FAILURES,
             SimOption.STATS,
             SimOption.SWEEP,
+            SimOption.DENSE,
+            SimOption.VARY,
+            SimOption.TIME,
+            SimOption.CPU,
             SimOption.PROGRESS);
 
     private final Runner runner;
     private final Options options;
     private final TestCache cache;
 
-    /** @param files the checksums of the report's files, by their names */
-    private record Report(String text, ImmutableSortedMap<String, String> files) implements Serializable {}
+    /**
+     * @param foreignPlan a plan outside the test's folder that the report's commands name, or an empty string
+     * @param files the checksums of the report's files, by their names
+     */
+    private record Report(String text, String foreignPlan, ImmutableSortedMap<String, String> files)
+            implements Serializable {}
 
     public SavedReports(Runner runner, Options options) {
         this.runner = runner;
@@ -65,18 +74,28 @@ public final class SavedReports {
         cache = new TestCache(runner, options, "reports");
     }
 
-    /** Saves a report whose files have been written. */
-    public void save(Diagnosis diagnosis, SimFailure report) {
+    /**
+     * Saves a report whose files have been written.
+     *
+     * @param hasTimeout whether the test itself limits its time. A deadline may have prevented the experiment that finds the cause.
+     */
+    public void save(Diagnosis diagnosis, SimFailure report, boolean hasTimeout) {
         ReplayLine replay = diagnosis.replay();
         if (!(diagnosis.failed() instanceof Failed failed)
                 || failed.work() < WORK_MIN
                 || replay == null
                 || options.isCommandLine()
+                || needsOwnRuns()
+                || ((hasTimeout || options.hasDeadline())
+                        && diagnosis.conclusion().cause().isEmpty())
                 || diagnosis.reproduced().isEmpty()) {
             return;
         }
         var inputs = Simulator.of(failed.sim()).inputs();
-        cache.save(nameOf(failed), new Report(String.valueOf(report.getMessage()), filesOf(diagnosis.stem())), inputs);
+        cache.save(
+                nameOf(failed),
+                new Report(String.valueOf(report.getMessage()), foreignPlan(), filesOf(diagnosis.stem())),
+                inputs);
         String faults = replay.options().get(SimOption.FAULTS.property);
         Plan plan = failed.given();
         if (faults != null && plan != null) {
@@ -86,10 +105,11 @@ public final class SavedReports {
 
     /** Returns the saved report of a run, and says on the console that it is reused. */
     public Optional<SimFailure> reportOf(RunResult run) {
-        if (!(run instanceof Failed failed)) {
+        if (!(run instanceof Failed failed) || needsOwnRuns()) {
             return Optional.empty();
         }
         Optional<SimFailure> saved = cache.read(nameOf(failed), Report.class)
+                .filter(report -> report.foreignPlan.isEmpty() || report.foreignPlan.equals(foreignPlan()))
                 .filter(report -> report.files.entrySet().stream()
                         .allMatch(file -> checksumOf(file.getKey()).equals(file.getValue())))
                 .map(report ->
@@ -112,6 +132,25 @@ public final class SavedReports {
         }
     }
 
+    /** Returns whether a debugger or an option observes the replay, or adds a run to its page. */
+    private boolean needsOwnRuns() {
+        return Jdwp.isLoaded()
+                || Stream.of(SimOption.values())
+                        .filter(option -> option.scope == SimOption.Scope.DEBUGGING
+                                || option == SimOption.BESIDE
+                                || option == SimOption.WITHOUT)
+                        .anyMatch(option -> options.get(option).isPresent());
+    }
+
+    private String foreignPlan() {
+        Path own = runner.folder.folder().toAbsolutePath().normalize();
+        return options.planFiles().stream()
+                .map(file -> file.toAbsolutePath().normalize())
+                .filter(file -> !file.startsWith(own))
+                .map(Path::toString)
+                .collect(Collectors.joining());
+    }
+
     private String nameOf(Failed run) {
         return run.seed() + " " + run.trace().hashText() + " " + run.violation() + " " + settings();
     }
@@ -121,7 +160,10 @@ public final class SavedReports {
     }
 
     private String settings() {
+        // The replay command omits the budget with which the search has shrunk its failure.
+        boolean hasShrunk = !options.isReplay() && options.shrinkBudget(true) >= Options.SHRINK_DEFAULT;
         return Stream.of(SimOption.values())
+                .filter(option -> !(hasShrunk && option == SimOption.SHRINK))
                 .filter(option -> option.scope != SimOption.Scope.INTERNAL && !OF_SEARCH.contains(option))
                 .flatMap(option -> options.get(option).map(value -> option + "=" + value).stream())
                 .collect(Collectors.joining(" "));

@@ -304,7 +304,7 @@ public final class SeedBatch {
 
     private SimFailure publish(Finding finding, Diagnosis diagnosis) {
         SimFailure failure = FailureReport.publish(diagnosis, runner);
-        savedReports.save(diagnosis, failure);
+        savedReports.save(diagnosis, failure, /* hasTimeout= */ false);
         Objects.requireNonNull(resultsFile).add(finding, diagnosis, failure);
         return failure;
     }

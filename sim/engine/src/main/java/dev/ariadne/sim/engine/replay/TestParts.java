@@ -238,7 +238,7 @@ public final class TestParts {
                             ? diagnosis.withField(KeptPlans.LABEL, kept.command(file.get()))
                             : kept.addTo(diagnosis, 0, 0),
                     runner);
-            savedReports.save(diagnosis, report);
+            savedReports.save(diagnosis, report, /* hasTimeout= */ false);
             throw report.followedBy(FindingLines.objections(findings));
         }
         PageFiles.write(traced, folder, stem, command);

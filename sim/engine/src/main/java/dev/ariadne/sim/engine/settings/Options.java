@@ -30,7 +30,8 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     /** A time limit that is never reached. */
     public static final Duration UNLIMITED = Duration.ofDays(3_650);
 
-    private static final long SHRINK_DEFAULT = 60;
+    public static final long SHRINK_DEFAULT = 60;
+
     private static final int INEVITABILITY_RUNS = 160;
 
     /** The flags whose names do not follow from those of their properties. */

@@ -116,7 +116,7 @@ public final class Variants {
 
     @Nullable
     Run traced(Plan plan) {
-        return traced(() -> runs.traced(plan.seed(), plan));
+        return traced(() -> runs.tracedExperiment(plan));
     }
 
     /** Returns a traced repetition of a run. */
