@@ -55,6 +55,8 @@ class BatchReportsTest {
     /** Records for each run whether a page existed when it began. */
     private final List<Boolean> runs = new ArrayList<>();
 
+    private List<TimedFault> faults = HUNDRED;
+
     private static Fault fault(int number) {
         return new Fault.AtSite(
                 1, new Step.Name(List.of(), "00000001", 2, false).toString(), 1, new Fault.SetClock(1, number));
@@ -101,7 +103,7 @@ class BatchReportsTest {
 
     /** Writes the first report, and completes it after the deadline. */
     private Diagnosis report(Runner runner, Deadline deadline) {
-        RunResult failed = runner.run(1, new Plan("sim", 1, new TreeMap<>(), HUNDRED, List.of()));
+        RunResult failed = runner.run(1, new Plan("sim", 1, new TreeMap<>(), faults, List.of()));
         runs.clear();
         Options options = new Options(name -> Optional.empty());
         Finding finding = new Findings(Acceptance.ofSearch(runner, options))
@@ -131,6 +133,14 @@ class BatchReportsTest {
         assertThat(report(needing(96, 100), Deadline.none()).failed().plan().faults())
                 .extracting(TimedFault::fault)
                 .containsExactly(fault(96), fault(100));
+    }
+
+    @Test
+    void failure_that_needs_no_fault_is_traced_only_without_them() {
+        faults = List.of(
+                new TimedFault(MILLI, new Fault.SetClock(1, 1)), new TimedFault(2 * MILLI, new Fault.SetClock(1, 2)));
+        assertThat(report(needing(), Deadline.none()).failed().plan().faults()).isEmpty();
+        assertThat(runs).containsExactly(false, false);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.ariadne.sim.engine.run.RunResult.Ended;
 import dev.ariadne.sim.engine.run.Runner;
 import dev.ariadne.sim.engine.settings.Deadline;
 import dev.ariadne.sim.engine.shrink.BriefPlans;
+import dev.ariadne.sim.engine.shrink.FaultShrinking;
 import dev.ariadne.sim.engine.shrink.PlanShrinker;
 import dev.ariadne.sim.engine.shrink.RacePlans;
 import dev.ariadne.sim.engine.shrink.RunBudget;
@@ -126,6 +127,10 @@ final class FirstReport {
         RunBudget budget = variants.budget;
         Suspects suspects = new Suspects(whole, plan -> !budget.isOver() && tried.add(plan) && fails(plan, budget));
         suspects.tryLikeliest();
+        if (tried.isEmpty() && !whole.faultsBeforeFailure().isEmpty()) {
+            // Shrinking needs this run anyway. If it fails, the long run with all faults needs no trace.
+            shrunk = FaultShrinking.withoutFaults(variants, whole).orElse(shrunk);
+        }
         if (traced == null) {
             write();
         }

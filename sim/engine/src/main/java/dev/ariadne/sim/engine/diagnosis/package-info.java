@@ -3,7 +3,7 @@
  *
  * <p>The note of the package {@code search} ends with the first failing run. The batch prints that failure and its replay command at once. A test with costly
  * runs or a deadline then gets a {@code FirstReport} on the classes of the thread that found the failure. If runs are costly, that report also has the
- * minimal faults, which takes at least two short runs: the likeliest fault with a trace, and no fault.
+ * minimal faults, which takes at least two short runs: the likeliest fault with a trace, and no fault. A random seed begins with no fault.
  *
  * <p>After the search, {@link dev.ariadne.sim.engine.diagnosis.Diagnoser} takes the first run of each finding through these stages:
  *

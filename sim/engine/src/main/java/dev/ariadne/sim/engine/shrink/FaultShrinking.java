@@ -10,6 +10,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;
+import java.util.Optional;
 
 /** Applies the shrinkers of faults in order, the cheapest first. */
 public final class FaultShrinking {
@@ -47,6 +48,13 @@ public final class FaultShrinking {
             shrunk = PlanShrinker.shrink(variants, shrunk.run(), threads).from(shrunk.source());
         }
         return shrunk.run().equals(start) ? shrunk : withFewerVariations(variants, shrunk);
+    }
+
+    /** Returns the run without any of its faults, if that run still fails. */
+    public static Optional<Shrunk> withoutFaults(Variants variants, Ended whole) {
+        return Optional.ofNullable(variants.failingLike(whole, whole.plan().withFaults(Switches.of(whole.plan()))))
+                .filter(run -> run.faultsBeforeFailure().isEmpty())
+                .map(Shrunk::not);
     }
 
     private static boolean needsOnlySwitches(Variants variants, Ended run) {
