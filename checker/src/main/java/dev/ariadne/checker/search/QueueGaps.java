@@ -18,9 +18,13 @@ import org.jspecify.annotations.Nullable;
  * apply between them.
  *
  * <p>An indeterminate dequeue can remove one element at any time after its invocation. If an element without a known
- * dequeue must be gone by some time, any indeterminate dequeue invoked before then may have removed it. If the queue is
- * never empty, this rule is exact. With gaps, the result may depend on their positions, so both the latest and the
- * earliest positions are tried.
+ * dequeue must be gone by some time, any indeterminate dequeue invoked before then may have removed it. Both a gap
+ * and the FIFO rule require the earliest arrivals to be gone. Their number at a gap does
+ * not depend on earlier gaps, and any position that is free will do.
+ *
+ * <p>The first impossible completion is found by bisection. In a prefix of the history, an element's own dequeue may
+ * still be open, and then an indeterminate dequeue may have removed the element instead. If the indeterminate dequeues
+ * do not suffice after such a removal, the prefix is checked both with and without the open dequeue.
  */
 final class QueueGaps {
     private enum Found {
@@ -32,6 +36,9 @@ final class QueueGaps {
     private static final int NONE = -1;
     private static final int NEVER = Integer.MAX_VALUE;
 
+    /** The sweeps allowed for one prefix. Their number can double with each open dequeue, but is usually one. */
+    private static final int SWEEPS_MAX = 1_000;
+
     private final QueueZones.Columns columns;
     private final CompletionClock completions;
     private final boolean ordered;
@@ -41,6 +48,14 @@ final class QueueGaps {
 
     /** For each number of completions, how many indeterminate dequeues had been invoked by then. */
     private final int[] lostBy;
+
+    /** For each element, the number of completions before its dequeue in the current prefix was invoked. */
+    private final int[] asked;
+
+    /** For each element, whether that dequeue must take effect. */
+    private final boolean[] taken;
+
+    private int sweeps;
 
     /** For each element, whether an indeterminate dequeue removes it in the most recently found order. */
     private final boolean[] lost;
@@ -61,6 +76,8 @@ final class QueueGaps {
         this.completions = completions;
         this.ordered = ordered;
         lost = new boolean[columns.elements()];
+        asked = new int[columns.elements()];
+        taken = new boolean[columns.elements()];
         completedAs = new int[columns.invoked.length];
         Arrays.fill(completedAs, NEVER);
         for (int k = 0; k < completions.size(); k++) {
@@ -98,17 +115,51 @@ final class QueueGaps {
 
     /** Returns whether the first {@code count} completions have an order. */
     private Found find(int count) {
-        boolean[] free = free(count);
-        for (boolean late : new boolean[] {true, false}) {
-            if (!chooseGaps(free, count, late)) {
-                return Found.NONE;
-            }
-            Found found = sweep(count);
-            if (found != Found.UNSURE) {
-                return found;
+        for (int element = 0; element < asked.length; element++) {
+            int taker = columns.taker[element];
+            asked[element] = taker == NONE || completions.before(taker) >= count ? NEVER : completions.before(taker);
+            taken[element] = false;
+        }
+        // Among several dequeues of one element, the first to complete must be the valid one.
+        for (int k = 0; k < count; k++) {
+            int number = completions.operation(k);
+            int element = columns.element[number];
+            if (element != NONE && columns.putter[element] != number && !taken[element]) {
+                asked[element] = completions.before(number);
+                taken[element] = true;
             }
         }
-        return Found.UNSURE;
+        sweeps = 0;
+        return decide(count);
+    }
+
+    /** Sweeps a prefix, and tries both outcomes of each open dequeue on which the result depends. */
+    private Found decide(int count) {
+        if (++sweeps > SWEEPS_MAX) {
+            return Found.UNSURE;
+        }
+        if (!chooseGaps(free(count), count)) {
+            return Found.NONE;
+        }
+        Found found = sweep(count);
+        if (found != Found.UNSURE) {
+            return found;
+        }
+        int element =
+                losses.stream().filter(each -> asked[each] != NEVER).findFirst().orElse(NONE);
+        if (element == NONE) {
+            return Found.NONE;
+        }
+        taken[element] = true;
+        found = decide(count);
+        taken[element] = false;
+        if (found == Found.NONE) {
+            int invoked = asked[element];
+            asked[element] = NEVER;
+            found = decide(count);
+            asked[element] = invoked;
+        }
+        return found;
     }
 
     // ---- gaps
@@ -119,9 +170,9 @@ final class QueueGaps {
         int[] takable = new int[count + 1];
         for (int element = 0; element < columns.elements(); element++) {
             int from = put(element, count);
-            int to = Math.min(asked(element), count);
+            int to = Math.min(asked[element], count);
             if (from < to) {
-                int[] there = isTaken(element, count) ? kept : takable;
+                int[] there = taken[element] ? kept : takable;
                 there[from]++;
                 there[to]--;
             }
@@ -146,33 +197,22 @@ final class QueueGaps {
         return putter == NONE || completedAs[putter] >= count ? NEVER : completedAs[putter] + 1;
     }
 
-    /** Returns the number of completions before the dequeue of {@code element} was invoked. */
-    private int asked(int element) {
-        int taker = columns.taker[element];
-        return taker == NONE ? NEVER : completions.before(taker);
-    }
-
-    private boolean isTaken(int element, int count) {
-        int taker = columns.taker[element];
-        return taker != NONE && completedAs[taker] < count;
-    }
-
     /**
-     * Assigns each empty dequeue the latest or the earliest moment at which the queue can be empty. Returns false if
-     * some dequeue has no such moment.
+     * Assigns each empty dequeue the latest moment at which the queue can be empty. Returns false if some dequeue has no
+     * such moment.
      */
-    private boolean chooseGaps(boolean[] free, int count, boolean late) {
+    private boolean chooseGaps(boolean[] free, int count) {
         gaps.clear();
         int last = -1;
         for (int k = 0; k < count; k++) {
             int number = completions.operation(k);
             if (columns.element[number] == NONE && last < completions.before(number)) {
                 int from = completions.before(number);
-                int gap = late ? k : from;
-                while (gap >= from && gap <= k && !free[gap]) {
-                    gap += late ? -1 : 1;
+                int gap = k;
+                while (gap >= from && !free[gap]) {
+                    gap--;
                 }
-                if (gap < from || gap > k) {
+                if (gap < from) {
                     return false;
                 }
                 last = gap;
@@ -186,6 +226,7 @@ final class QueueGaps {
 
     /**
      * Processes the first {@code count} completions, and assigns elements that must be gone to indeterminate dequeues.
+     * The result is unsure if there are too few such dequeues for the chosen gaps.
      */
     private Found sweep(int count) {
         Arrays.fill(lost, false);
@@ -200,7 +241,7 @@ final class QueueGaps {
             if (gap < gaps.size() && gaps.get(gap) == k) {
                 gap++;
                 for (int element : sinceGap) {
-                    if (asked(element) > k && !lost[element]) {
+                    if (asked[element] > k && !lost[element]) {
                         lose(element, k);
                     }
                 }
@@ -228,8 +269,8 @@ final class QueueGaps {
                     && waiting < arrived.size()
                     && completedAs[columns.putter[arrived.get(waiting)]] < completions.before(putter)) {
                 int first = arrived.get(waiting++);
-                if (asked(first) > k && !lost[first]) {
-                    if (isTaken(first, count)) {
+                if (asked[first] > k && !lost[first]) {
+                    if (taken[first]) {
                         return Found.NONE;
                     }
                     lose(first, k);

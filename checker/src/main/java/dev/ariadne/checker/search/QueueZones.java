@@ -55,8 +55,9 @@ final class QueueZones implements FastPath {
         if (completions == null) {
             return null;
         }
-        ObjectVerdict verdict =
-                columns.findsNothing ? null : new Sweep(columns, completions, queue.ordered()).run(operations, limits);
+        ObjectVerdict verdict = columns.findsNothing || columns.hasRivals
+                ? null
+                : new Sweep(columns, completions, queue.ordered()).run(operations, limits);
         return verdict == null ? new QueueGaps(columns, completions, queue.ordered()).run(operations, limits) : verdict;
     }
 
@@ -84,6 +85,9 @@ final class QueueZones implements FastPath {
 
         /** Whether some dequeue found the queue empty. */
         boolean findsNothing;
+
+        /** Whether two concurrent dequeues returned the same element. Either of them may be the valid one. */
+        boolean hasRivals;
 
         Columns(int size) {
             invoked = new int[size];
@@ -147,10 +151,10 @@ final class QueueZones implements FastPath {
             element[number] = taken;
             if (taker[taken] == NONE) {
                 taker[taken] = number;
-                return true;
+            } else {
+                hasRivals |= completed[taker[taken]] > invoked[number];
             }
-            // Either of two concurrent dequeues may be the valid one, and in a FIFO queue the choice matters.
-            return !queue.ordered() || completed[taker[taken]] < invoked[number];
+            return true;
         }
     }
 

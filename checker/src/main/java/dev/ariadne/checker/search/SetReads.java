@@ -5,12 +5,17 @@ import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.SetModel;
 import dev.ariadne.checker.model.SetModel.Change;
 import dev.ariadne.checker.model.SetModel.Growth;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,21 +27,121 @@ import org.jspecify.annotations.Nullable;
  * open read must precede a completion only if that completion changes its result, or if a read with a different result
  * follows. Reads with the same result are linearized together.
  *
+ * <p>Different positions of a read can use up indeterminate operations on different elements, and these alternatives
+ * multiply over a long history. The sweep therefore approximates from both sides. Keeping only the cheapest of similar
+ * candidates can lose an order, but never invents one. Merging them element by element can invent an order, but never
+ * loses one. If the two results differ, the sweep is repeated with more candidates.
+ *
  * <p>This path does not track an order, so it does not apply if one is requested.
  */
 final class SetReads implements FastPath {
     private static final int READS_MAX = Long.SIZE;
 
+    /** The factor by which the number of similar candidates grows from one sweep to the next. */
+    private static final int WIDENING = 4;
+
     @Override
     public <S> @Nullable ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {
-        return model instanceof SetModel<?> set && !limits.order()
-                ? new Sweep(set, new Columns(operations), limits.steps()).run()
-                : null;
+        if (!(model instanceof SetModel<?> set) || limits.order()) {
+            return null;
+        }
+        Columns columns = new Columns(operations);
+        ObjectVerdict merged = null;
+        long steps = 0;
+        for (int width = 1; ; width *= WIDENING) {
+            Cheapest cheapest = new Cheapest(width);
+            ObjectVerdict found = new Sweep(set, columns, cheapest, steps, limits.steps()).run();
+            if (found == null) {
+                // A proven violation stands, although an earlier one may exist.
+                return merged == null || merged.isLinearizable() ? null : merged;
+            }
+            if (found.isLinearizable() || !cheapest.hasDropped) {
+                return found;
+            }
+            steps = found.steps();
+            if (merged == null) {
+                merged = new Sweep(set, columns, SetReads::merge, steps, limits.steps()).run();
+                if (merged == null) {
+                    return null;
+                }
+                steps = merged.steps();
+            }
+            if (merged.event().equals(found.event())) {
+                return merged.after(steps);
+            }
+        }
     }
+
+    /** Keeps the candidates that have used the fewest indeterminate operations. */
+    private static final class Cheapest implements UnaryOperator<List<Candidate>> {
+        private final int width;
+
+        /** Whether a candidate was dropped although no other one can replace it. */
+        boolean hasDropped;
+
+        Cheapest(int width) {
+            this.width = width;
+        }
+
+        @Override
+        public List<Candidate> apply(List<Candidate> similar) {
+            similar.sort(Comparator.comparingLong(Candidate::cost));
+            List<Candidate> kept = new ArrayList<>();
+            for (Candidate candidate : similar) {
+                if (kept.stream().noneMatch(other -> other.covers(candidate))) {
+                    kept.removeIf(candidate::covers);
+                    if (kept.size() < width) {
+                        kept.add(candidate);
+                    } else {
+                        hasDropped = true;
+                    }
+                }
+            }
+            return kept;
+        }
+    }
+
+    /** Replaces candidates that have linearized the same reads with one that allows every state of each element. */
+    private static List<Candidate> merge(List<Candidate> similar) {
+        long[][] members = similar.get(0).members.clone();
+        for (Candidate candidate : similar) {
+            Arrays.setAll(members, element -> SetMember.union(members[element], candidate.members[element]));
+        }
+        return List.of(new Candidate(members, similar.get(0).happened));
+    }
+
+    /** Candidates are similar if they have the same shape. A collision of hashes only makes an approximation coarser. */
+    private record Shape(long happened, long hash) {}
 
     /** The possible states of each element, and one bit for each open read that has been linearized. */
     @SuppressWarnings("ArrayRecordComponent") // equals compares the contents
     private record Candidate(long[][] members, long happened) {
+        Shape shape() {
+            long hash = 0;
+            for (long[] states : members) {
+                hash = 1_000_003 * hash + SetMember.shape(states);
+            }
+            return new Shape(happened, hash);
+        }
+
+        long cost() {
+            long cost = 0;
+            for (long[] states : members) {
+                cost += SetMember.cost(states);
+            }
+            return cost;
+        }
+
+        /** Returns whether this candidate can replace a similar one. */
+        boolean covers(Candidate other) {
+            for (int element = 0; element < members.length; element++) {
+                if (!SetMember.covers(members[element], other.members[element])) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Candidate that
@@ -54,6 +159,10 @@ final class SetReads implements FastPath {
         private final SetModel<?> set;
         private final Columns columns;
         private final long budget;
+
+        /** Reduces a group of similar candidates. */
+        private final UnaryOperator<List<Candidate>> reduction;
+
         private final ValueNumbers elements = new ValueNumbers();
 
         /** The change that each operation makes, or null. {@link #sights} has the results of reads. */
@@ -69,10 +178,12 @@ final class SetReads implements FastPath {
         /** The result of the open read in each slot. */
         private final @Nullable BitSet[] reads = new BitSet[READS_MAX];
 
-        private Set<Candidate> now = new LinkedHashSet<>();
+        private final List<Candidate> now = new ArrayList<>();
         private long steps;
 
-        Sweep(SetModel<?> set, Columns columns, long budget) {
+        Sweep(SetModel<?> set, Columns columns, UnaryOperator<List<Candidate>> reduction, long steps, long budget) {
+            this.reduction = reduction;
+            this.steps = steps;
             this.set = set;
             this.columns = columns;
             this.budget = budget;
@@ -176,7 +287,11 @@ final class SetReads implements FastPath {
             } else {
                 member(change).close(slots[number]);
             }
-            now = next;
+            Map<Shape, List<Candidate>> groups = new LinkedHashMap<>();
+            next.forEach(each -> groups.computeIfAbsent(each.shape(), any -> new ArrayList<>())
+                    .add(each));
+            now.clear();
+            groups.values().forEach(similar -> now.addAll(similar.size() == 1 ? similar : reduction.apply(similar)));
             return true;
         }
 

@@ -141,7 +141,7 @@ class FastPathsTest {
 
     @Property(tries = 2_000, seed = "7931")
     void queue_of_unique_elements_matches_brute_force(@ForAll long seed) {
-        isLeftOrJudged(Sample.fifoQueue(seed, 0));
+        isJudged(Sample.fifoQueue(seed, 0));
     }
 
     @Property(tries = 2_000, seed = "1937")
@@ -151,12 +151,12 @@ class FastPathsTest {
 
     @Property(tries = 4_000, seed = "7139")
     void queue_with_empty_dequeues_matches_brute_force(@ForAll long seed) {
-        isLeftOrJudged(Sample.emptyQueue(seed, true));
+        isJudged(Sample.emptyQueue(seed, true));
     }
 
     @Property(tries = 4_000, seed = "3179")
     void unordered_queue_with_empty_dequeues_matches_brute_force(@ForAll long seed) {
-        isLeftOrJudged(Sample.emptyQueue(seed, false));
+        isJudged(Sample.emptyQueue(seed, false));
     }
 
     @Property(tries = 2_000, seed = "3719")
@@ -210,13 +210,13 @@ class FastPathsTest {
     }
 
     @Test
-    void concurrent_dequeues_of_one_element_are_declined() {
+    void concurrent_dequeues_of_one_element_are_decided() {
         History history = Scripts.history("""
                 1 enqueue "a"; 1 ok; 1 enqueue "b"; 1 ok
                 2 dequeue; 1 dequeue; 1 ok "b"
                 1 dequeue; 1 ok "a"; 2 ok "a"
                 """);
-        assertThat(confirmedVerdict(Models.named("fifo-queue", null), history)).isEmpty();
+        assertThat(confirmedVerdict(Models.named("fifo-queue", null), history)).isPresent();
     }
 
     private static ObjectVerdict textVerdict(String script) {
@@ -239,10 +239,6 @@ class FastPathsTest {
         Optional<Boolean> linearizable = sample.judge();
         assertThat(linearizable).isPresent();
         count(linearizable);
-    }
-
-    private static void isLeftOrJudged(Sample sample) {
-        count(sample.judge());
     }
 
     private static void count(Optional<Boolean> linearizable) {
