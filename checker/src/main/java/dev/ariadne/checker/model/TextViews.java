@@ -104,7 +104,7 @@ final class TextViews implements Views<String> {
         }
         String written = written(edit);
         boolean isSeen = written == null || written.isEmpty() || elements.contains(written);
-        return isSeen ? operation : showsOthers ? operation.asking(OTHERS) : null;
+        return isSeen ? operation : showsOthers ? operation.asking(OTHERS).ended(operation.outcome(), null) : null;
     }
 
     /** The model of a projected string with a marker for omitted pieces. */

@@ -6,6 +6,7 @@ import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Views;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.AutoEngine;
+import dev.ariadne.checker.search.FrontierEngine;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.ObjectVerdict;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
 
     /** The number of elements that are tried singly. */
     private static final int ALONE_MAX = 24;
+
+    /** The number of the failing operation's own elements that are also tried singly. */
+    private static final int OWN_MAX = 4;
 
     View {
         elements = List.copyOf(elements);
@@ -80,7 +84,14 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
 
         View<S> view() {
             List<Object> elements = elements();
-            for (Object element : elements.subList(0, Math.min(ALONE_MAX, elements.size()))) {
+            Set<Object> alone = new LinkedHashSet<>(elements.subList(0, Math.min(ALONE_MAX, elements.size())));
+            // A very stale read returns only elements that were overwritten long ago.
+            Set<Object> own = new LinkedHashSet<>();
+            operations.stream()
+                    .filter(operation -> operation.deadline() == whole.event)
+                    .forEach(operation -> own.addAll(views.elements(operation)));
+            elements.stream().filter(own::contains).limit(OWN_MAX).forEach(alone::add);
+            for (Object element : alone) {
                 if (isEnough(List.of(element))) {
                     return only(List.of(element), whole.operations);
                 }
@@ -128,6 +139,12 @@ record View<S>(List<?> elements, Model<S> model, List<Operation> operations, int
             View<S> view = only(elements, operations);
             ObjectVerdict verdict = new AutoEngine().check(view.model, view.operations, Limits.steps(stepsEach));
             steps += verdict.steps();
+            if (verdict.answer() == Answer.UNKNOWN && verdict.event().orElseThrow() == whole.event) {
+                // A depth-first search reaches the failure quickly, but then retries every order of the earlier events.
+                long left = QUESTIONS_MAX * stepsEach - steps;
+                verdict = new FrontierEngine().check(view.model, view.operations, Limits.steps(Math.max(1, left / 2)));
+                steps += verdict.steps();
+            }
             return verdict.answer() == Answer.NOT_LINEARIZABLE
                     && verdict.event().orElseThrow() == whole.event;
         }

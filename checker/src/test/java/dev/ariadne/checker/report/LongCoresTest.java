@@ -2,6 +2,7 @@ package dev.ariadne.checker.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.HistoryWithTimeouts;
 import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests cores of histories too long for brute force. For every model, most cores must be minimal, and no core may claim
@@ -72,7 +74,7 @@ class LongCoresTest {
 
     /** Also verifies the cores independently, with every query starting at the beginning and no step limit. */
     @ParameterizedTest
-    @MethodSource("decidedNames")
+    @MethodSource("names")
     @Tag("nightly")
     void cores_of_ten_thousand_operations_are_small_and_minimal(String name) {
         History history = LongHistory.play(name, new Random(1), 10_000, 5);
@@ -89,12 +91,16 @@ class LongCoresTest {
         assertThat(cores).isEqualTo(1);
     }
 
-    /**
-     * Returns the model names except the FIFO queue. No engine can decide a FIFO history of this length that has
-     * duplicate dequeues.
-     */
-    static List<String> decidedNames() {
-        return names().stream().filter(name -> !name.equals("fifo-queue")).toList();
+    @ParameterizedTest
+    @ValueSource(ints = {20, 200})
+    void stale_read_of_a_string_with_timeouts_has_a_small_core(int age) {
+        History history = HistoryWithTimeouts.of(HistoryWithTimeouts.string(700, age), 1, 2_000, 5, 0.02);
+        Model<?> model = Models.named("append-kv", null);
+        ObjectVerdict verdict = new AutoEngine().check(model, history.operations(), Limits.steps(100_000));
+        Core core = Core.of(model, history.operations(), verdict.event().orElseThrow(), 500_000);
+        assertThat(core.elements()).hasSize(1);
+        assertThat(core.operations()).hasSizeLessThanOrEqualTo(3);
+        assertThat(core.minimal()).isTrue();
     }
 
     private static <S> void isSmallCore(Model<S> model, List<Operation> operations, int event) {
