@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.isolation;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.ariadne.checker.transaction.graph.Cycle;
 import dev.ariadne.checker.transaction.graph.CycleClass;
@@ -28,6 +29,17 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Decides which consistency models a history of transactions satisfies. */
 public final class IsolationChecker {
+    /** The budget of a search on which the requested level depends. It takes about 15 CPU-seconds. */
+    private static final long STEPS_MAX = 200_000_000;
+
+    /**
+     * The budget of any other search is the larger of a base amount and an amount for each read or write. Higher values
+     * leave fewer of the other levels undecided, and delay the report of a violation.
+     */
+    private static final long BRIEF_STEPS_MIN = 4_000_000;
+
+    private static final long BRIEF_STEPS_EACH = 100;
+
     private final TransactionHistory history;
     private final Inference inference;
 
@@ -47,14 +59,14 @@ public final class IsolationChecker {
             return new IsolationVerdict(history, level, Decision.UNKNOWN, List.of(), Set.of(), Set.of());
         }
         List<Occurrence> occurrences = new ArrayList<>(inference.anomalies());
-        Map<ConsistencyModel, Decision> decisions = decide(excluded(occurrences));
+        Map<ConsistencyModel, Decision> decisions = decide(level, excluded(occurrences));
         if (decisions.get(ConsistencyModel.STRICT_SERIALIZABLE) != Decision.HOLDS) {
             for (Cycle cycle : inference.dependencies().cycles(time(level))) {
                 occurrences.add(occurrence(cycle));
             }
             if (decisions.get(level) == Decision.BROKEN
                     && !excluded(occurrences).contains(level)) {
-                Occurrence contradiction = inference.contradiction(time(level));
+                Occurrence contradiction = inference.contradiction(time(level), STEPS_MAX);
                 if (contradiction != null) {
                     occurrences.add(named(contradiction, decisions));
                 }
@@ -112,16 +124,29 @@ public final class IsolationChecker {
         return having;
     }
 
-    /** Decides the strongest models first, so that a valid history needs only one check. */
-    private Map<ConsistencyModel, Decision> decide(Set<ConsistencyModel> excluded) {
+    /**
+     * Decides the strongest models first, so that a valid history needs only one check. Each search is brief, unless
+     * {@code level} remains undecided.
+     */
+    private Map<ConsistencyModel, Decision> decide(ConsistencyModel level, Set<ConsistencyModel> excluded) {
         Map<ConsistencyModel, Decision> decisions = new EnumMap<>(ConsistencyModel.class);
-        List<ConsistencyModel> models = ConsistencyModel.DECIDED;
-        for (int i = models.size() - 1; i >= 0; i--) {
-            ConsistencyModel model = models.get(i);
+        List<ConsistencyModel> models = Lists.reverse(ConsistencyModel.DECIDED);
+        long brief = Math.min(STEPS_MAX, Math.max(BRIEF_STEPS_MIN, BRIEF_STEPS_EACH * history.steps()));
+        for (ConsistencyModel model : models) {
             if (isImplied(model, decisions)) {
                 decisions.put(model, Decision.HOLDS);
             } else {
-                decisions.put(model, excluded.contains(model) ? Decision.BROKEN : inference.holds(model));
+                decisions.put(model, excluded.contains(model) ? Decision.BROKEN : inference.holds(model, brief));
+            }
+        }
+        // A stronger model has more constraints, so its search may find an order that the level's own search misses.
+        for (ConsistencyModel model : ConsistencyModel.DECIDED) {
+            if (decisions.get(level) == Decision.UNKNOWN
+                    && decisions.get(model) == Decision.UNKNOWN
+                    && model.implies(level)) {
+                decisions.put(model, inference.holds(model, STEPS_MAX));
+                decisions.replaceAll((each, decision) ->
+                        decision == Decision.UNKNOWN && isImplied(each, decisions) ? Decision.HOLDS : decision);
             }
         }
         return decisions;

@@ -19,8 +19,6 @@ import java.util.List;
  * cycles.
  */
 public final class ListHistory implements Inference {
-    private static final long STEPS_MAX = 200_000_000;
-
     private final TransactionHistory history;
     private final Versions versions;
 
@@ -56,11 +54,11 @@ public final class ListHistory implements Inference {
     }
 
     @Override
-    public Decision holds(ConsistencyModel model) {
+    public Decision holds(ConsistencyModel model, long steps) {
         return switch (model) {
-            case SNAPSHOT_ISOLATION -> snapshotIsolation(Time.NONE);
-            case STRONG_SESSION_SNAPSHOT_ISOLATION -> snapshotIsolation(Time.PROCESS);
-            case STRONG_SNAPSHOT_ISOLATION -> snapshotIsolation(Time.REALTIME);
+            case SNAPSHOT_ISOLATION -> snapshotIsolation(Time.NONE, steps);
+            case STRONG_SESSION_SNAPSHOT_ISOLATION -> snapshotIsolation(Time.PROCESS, steps);
+            case STRONG_SNAPSHOT_ISOLATION -> snapshotIsolation(Time.REALTIME, steps);
             default -> Decision.of(allows(model));
         };
     }
@@ -88,7 +86,7 @@ public final class ListHistory implements Inference {
      * key and no read shows those appends. One of the two transactions must commit before the other begins, and a
      * search has to determine which comes first.
      */
-    private Decision snapshotIsolation(Time time) {
+    private Decision snapshotIsolation(Time time, long steps) {
         if (!dependencies.snapshotIsolation(time)) {
             return Decision.BROKEN;
         }
@@ -96,7 +94,7 @@ public final class ListHistory implements Inference {
             return Decision.HOLDS;
         }
         return OrderSearch.search(
-                        history, new ListAccesses(history, versions), Snapshots.SNAPSHOT_ISOLATION, time, STEPS_MAX)
+                        history, new ListAccesses(history, versions), Snapshots.SNAPSHOT_ISOLATION, time, steps)
                 .decision();
     }
 }

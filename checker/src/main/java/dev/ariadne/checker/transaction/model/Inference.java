@@ -22,14 +22,16 @@ public interface Inference {
     /**
      * Decides one of {@link ConsistencyModel#DECIDED}. It is called for the strongest models first. It is not called
      * for a model that an anomaly excludes or that a stronger model implies.
+     *
+     * @param steps the budget of a search, if the model needs one
      */
-    Decision holds(ConsistencyModel model);
+    Decision holds(ConsistencyModel model, long steps);
 
     /**
      * Explains why no serial order respects the given time constraint, when no cycle in {@link #dependencies} shows it.
      * Returns null if an order exists or there is no short explanation.
      */
-    default @Nullable Occurrence contradiction(Time time) {
+    default @Nullable Occurrence contradiction(Time time, long steps) {
         return null;
     }
 }

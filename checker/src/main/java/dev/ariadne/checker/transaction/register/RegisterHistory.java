@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Inference for register histories. The version order is unknown, so most models need a search. */
 public final class RegisterHistory implements Inference, Accesses {
-    private static final long STEPS_MAX = 200_000_000;
-
     private final TransactionHistory history;
     private final WriterIndex writers;
     private final ExternalSteps external;
@@ -64,30 +62,30 @@ public final class RegisterHistory implements Inference, Accesses {
     }
 
     @Override
-    public Decision holds(ConsistencyModel model) {
+    public Decision holds(ConsistencyModel model, long steps) {
         return switch (model) {
             case READ_UNCOMMITTED -> Decision.HOLDS; // any order of the transactions gives a consistent version order
             case READ_COMMITTED -> Decision.of(dependencies.readCommitted(Time.NONE));
             case READ_ATOMIC -> new RegisterVisibility(history, writers, external, effective).atomic();
             case CAUSAL -> new RegisterVisibility(history, writers, external, effective).causal();
-            case PREFIX -> search(Snapshots.PREFIX, Time.NONE);
-            case SNAPSHOT_ISOLATION -> search(Snapshots.SNAPSHOT_ISOLATION, Time.NONE);
-            case SERIALIZABLE -> search(Snapshots.SERIALIZABLE, Time.NONE);
-            case STRONG_SESSION_SNAPSHOT_ISOLATION -> search(Snapshots.SNAPSHOT_ISOLATION, Time.PROCESS);
-            case STRONG_SNAPSHOT_ISOLATION -> search(Snapshots.SNAPSHOT_ISOLATION, Time.REALTIME);
-            case STRONG_SESSION_SERIALIZABLE -> search(Snapshots.SERIALIZABLE, Time.PROCESS);
-            case STRICT_SERIALIZABLE -> search(Snapshots.SERIALIZABLE, Time.REALTIME);
+            case PREFIX -> search(Snapshots.PREFIX, Time.NONE, steps);
+            case SNAPSHOT_ISOLATION -> search(Snapshots.SNAPSHOT_ISOLATION, Time.NONE, steps);
+            case SERIALIZABLE -> search(Snapshots.SERIALIZABLE, Time.NONE, steps);
+            case STRONG_SESSION_SNAPSHOT_ISOLATION -> search(Snapshots.SNAPSHOT_ISOLATION, Time.PROCESS, steps);
+            case STRONG_SNAPSHOT_ISOLATION -> search(Snapshots.SNAPSHOT_ISOLATION, Time.REALTIME, steps);
+            case STRONG_SESSION_SERIALIZABLE -> search(Snapshots.SERIALIZABLE, Time.PROCESS, steps);
+            case STRICT_SERIALIZABLE -> search(Snapshots.SERIALIZABLE, Time.REALTIME, steps);
             default -> throw new AssertionError(model);
         };
     }
 
-    private Decision search(Snapshots snapshots, Time time) {
-        return OrderSearch.search(history, this, snapshots, time, STEPS_MAX).decision();
+    private Decision search(Snapshots snapshots, Time time, long steps) {
+        return OrderSearch.search(history, this, snapshots, time, steps).decision();
     }
 
     @Override
-    public @Nullable Occurrence contradiction(Time time) {
-        Contradiction found = OrderSearch.search(history, this, Snapshots.SERIALIZABLE, time, STEPS_MAX)
+    public @Nullable Occurrence contradiction(Time time, long steps) {
+        Contradiction found = OrderSearch.search(history, this, Snapshots.SERIALIZABLE, time, steps)
                 .contradiction();
         return found == null ? null : new RegisterReasons(history, writers, external).occurrence(found);
     }

@@ -5,8 +5,10 @@ import dev.ariadne.checker.transaction.graph.Dependency;
 import dev.ariadne.checker.transaction.graph.EdgeList;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import dev.ariadne.checker.transaction.graph.Scope;
+import dev.ariadne.checker.transaction.history.Ints;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.Decision;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -105,17 +107,55 @@ final class RegisterVisibility {
             return Decision.UNKNOWN;
         }
         BitSet[] pasts = new BitSet[size];
+        int[][] writersByKey = writersByKey();
         for (int i = 0; i < size; i++) {
             if (effective[i]) {
                 past(i, previous, pasts);
-                for (int seen = pasts[i].nextSetBit(0); seen >= 0; seen = pasts[i].nextSetBit(seen + 1)) {
-                    if (!order(i, seen, edges)) {
+                for (int step = history.firstStep(i); step < history.stepsEnd(i); step++) {
+                    if (history.isRead(step)
+                            && external.outerRead(step)
+                            && !orderPast(step, writersByKey[history.key(step)], pasts, edges)) {
                         return Decision.BROKEN;
                     }
                 }
             }
         }
         return Decision.of(new Dependencies(edges).acyclic(Time.NONE));
+    }
+
+    /** Returns the transactions that write each key. */
+    private int[][] writersByKey() {
+        Ints[] byKey = new Ints[history.keyCount()];
+        Arrays.setAll(byKey, key -> new Ints(0));
+        for (int step = 0; step < history.steps(); step++) {
+            if (!history.isRead(step)) {
+                byKey[history.key(step)].add(history.transactionOf(step));
+            }
+        }
+        return Arrays.stream(byKey).map(Ints::toArray).toArray(int[][]::new);
+    }
+
+    /**
+     * Like {@link #order}, for one read and the writers of its key in the reader's causal past. A writer in the past of
+     * the read's source needs no edge, because a path already leads there.
+     */
+    private boolean orderPast(int read, int[] writersOfKey, BitSet[] pasts, EdgeList edges) {
+        BitSet past = pasts[history.transactionOf(read)];
+        int source = source(read);
+        if (source < 0) {
+            return writers.of(read) != WriterIndex.INITIAL
+                    || Arrays.stream(writersOfKey).noneMatch(past::get);
+        }
+        BitSet unordered = (BitSet) past.clone();
+        unordered.andNot(pasts[source]);
+        int first = unordered.nextSetBit(0);
+        int end = unordered.length();
+        for (int writer : writersOfKey) {
+            if (writer >= first && writer < end && unordered.get(writer)) {
+                edges.add(writer, source, Dependency.WW);
+            }
+        }
+        return true;
     }
 
     /** Computes a transaction's causal past. */
