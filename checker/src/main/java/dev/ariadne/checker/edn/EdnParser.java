@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A streaming parser for EDN. Malformed input causes an {@link EdnException}.
  *
  * <p>{@code nil} becomes null. Integers become {@code Long}, or {@code BigInteger} if they do not fit. Other numbers
- * become {@code Double}, {@code BigDecimal} (with the suffix {@code M}) or {@link Ratio}. Vectors and lists both become
+ * become {@code Double}, {@code BigDecimal} (with the suffix {@code M}, or if a double would round them) or {@link Ratio}. Vectors and lists both become
  * {@code List}, because EDN considers them equal. Maps and sets keep their order, and metadata is dropped. All
  * collections are unmodifiable.
  */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A streaming parser for JSON. It produces the same types as {@link EdnParser}: null, {@code Boolean}, {@code Long} or
- * {@code BigInteger}, {@code Double}, {@code String}, {@code List}, and {@code Map} with string keys. A value that JSON
+ * {@code BigInteger}, {@code Double}, {@code BigDecimal} (if a double would round the number),
+ * {@code String}, {@code List}, and {@code Map} with string keys. A value that JSON
  * cannot represent is written as an object whose only member, {@value #EDN}, holds EDN text. Malformed input causes an
  * {@link EdnException}.
  *

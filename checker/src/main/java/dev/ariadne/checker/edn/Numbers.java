@@ -25,7 +25,7 @@ final class Numbers {
         }
         Matcher decimal = DECIMAL.matcher(word);
         if (decimal.matches()) {
-            return decimal.group(2).isEmpty() ? (Object) Double.valueOf(word) : decimal(decimal.group(1));
+            return decimal.group(2).isEmpty() ? fraction(word) : decimal(decimal.group(1));
         }
         Matcher hexadecimal = HEXADECIMAL.matcher(word);
         if (hexadecimal.matches()) {
@@ -42,11 +42,31 @@ final class Numbers {
             return null;
         }
         boolean integer = number.group(1) == null && number.group(2) == null;
-        return integer ? whole(new BigInteger(word)) : (Object) Double.valueOf(word);
+        return integer ? whole(new BigInteger(word)) : fraction(word);
     }
 
     private static Object whole(BigInteger value) {
         return value.bitLength() < Long.SIZE ? (Object) value.longValue() : value;
+    }
+
+    /**
+     * Returns a {@code Double} if it prints as the same number, and otherwise a {@code BigDecimal}. Two different numbers
+     * therefore never become equal. Returns null if the exponent is too large.
+     */
+    private static @Nullable Object fraction(String word) {
+        BigDecimal exact = decimal(word);
+        if (exact == null) {
+            return null;
+        }
+        double rounded = Double.parseDouble(word);
+        if (Double.isFinite(rounded) && BigDecimal.valueOf(rounded).compareTo(exact) == 0) {
+            return rounded;
+        }
+        try {
+            return exact.stripTrailingZeros();
+        } catch (ArithmeticException tooLarge) {
+            return null;
+        }
     }
 
     /** Returns null if the exponent is too large for a {@code BigDecimal}. */

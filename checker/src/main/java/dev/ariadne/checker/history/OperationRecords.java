@@ -72,7 +72,7 @@ final class OperationRecords {
             if (first.names[i].equals("type") && "invoke".equals(RawEvent.name(first.values[i]))) {
                 return false;
             }
-            hasCall |= members.role(first.names[i]) == Role.CALL && Timestamps.of(first.values[i]) != null;
+            hasCall |= members.role(first.names[i]) == Role.CALL && Timestamps.number(first.values[i]) != null;
         }
         return hasCall;
     }
@@ -120,6 +120,9 @@ final class OperationRecords {
         Number call = time(Role.CALL);
         if (call == null) {
             throw error("the operation has no call time");
+        }
+        if (Timestamps.isNever(call)) {
+            throw error("the call time must be less than " + Long.MAX_VALUE + "; use a larger unit");
         }
         Number end = returnTime(call);
         Meaning meaning = meaning(record, function, input, end, hasRequest);
@@ -229,7 +232,7 @@ final class OperationRecords {
     /** Returns null if the operation has not returned. Go writes zero for a missing time. */
     private @Nullable Number returnTime(Number call) {
         Number end = time(Role.RETURN);
-        boolean isUnset = end != null && end.doubleValue() <= 0 && end.doubleValue() < call.doubleValue();
+        boolean isUnset = end != null && end.doubleValue() <= 0 && Timestamps.precedes(end, call);
         return isUnset && call.doubleValue() >= 0 ? null : end;
     }
 

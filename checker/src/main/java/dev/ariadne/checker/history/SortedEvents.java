@@ -1,12 +1,14 @@
 package dev.ariadne.checker.history;
 
 import dev.ariadne.checker.edn.EdnException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,15 +31,13 @@ final class SortedEvents implements EventSource {
         do {
             if (event.time == null && Clients.client(event.process) == null) {
                 event.time = events.isEmpty() ? null : events.get(events.size() - 1).time;
-            } else if (Timestamps.of(event.time) == null) {
+            } else if (Timestamps.of(event.time) == null || Timestamps.number(event.time) == null) {
                 throw source.error(event.position, "cannot sort by time: this event has no " + source.field("time"));
             }
             events.add(event);
             event = new RawEvent();
         } while (source.read(event));
-        List<?> times = events.stream().map(each -> each.time).toList();
-        double scale = Timestamps.commonScale(times.stream().anyMatch(Double.class::isInstance), times);
-        events.forEach(each -> each.time = Timestamps.of(each.time, scale));
+        makeTimesIntegers(events);
         Comparator<RawEvent> byTime = Comparator.comparingLong(SortedEvents::time);
         events.sort(byTime.thenComparing(each -> !isInvocation(each)));
         Map<@Nullable Object, Progress> processes = new HashMap<>();
@@ -48,6 +48,29 @@ final class SortedEvents implements EventSource {
         }
         events.sort(byTime.thenComparingInt(each -> each.turn));
         return new SortedEvents(source, events);
+    }
+
+    private static void makeTimesIntegers(List<RawEvent> events) {
+        List<Number> times = new ArrayList<>();
+        for (RawEvent event : events) {
+            Number time = Timestamps.number(event.time);
+            event.time = time;
+            if (time != null) {
+                times.add(time);
+            }
+        }
+        if (times.stream().anyMatch(BigDecimal.class::isInstance)) {
+            double largest = times.stream()
+                    .mapToDouble(time -> Math.abs(time.doubleValue()))
+                    .max()
+                    .orElseThrow();
+            ToLongFunction<Number> integers = Timestamps.integers(times.stream(), largest);
+            for (RawEvent event : events) {
+                if (event.time instanceof Number time) {
+                    event.time = integers.applyAsLong(time);
+                }
+            }
+        }
     }
 
     private static boolean isInvocation(RawEvent event) {

@@ -1,11 +1,14 @@
 package dev.ariadne.checker.history;
 
 import dev.ariadne.checker.edn.EdnWriter;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +37,15 @@ public final class Timeline {
         private final Outcome outcome;
         private final @Nullable Object output;
 
-        /** The times. Until {@link #scale} has run, a time that is marked as a fraction holds the bits of a double. */
+        /** The times as integers. If the history has fractional times, {@link #scale} sets them. */
         private long begin;
 
         private long end = Long.MAX_VALUE;
-        private boolean beginIsFraction;
-        private boolean endIsFraction;
+
+        /** The recorded times if they are fractional, and otherwise null. */
+        private @Nullable BigDecimal fractionalBegin;
+
+        private @Nullable BigDecimal fractionalEnd;
         private boolean hasEnd;
 
         Call(
@@ -55,6 +61,14 @@ public final class Timeline {
             this.input = input;
             this.outcome = outcome;
             this.output = output;
+        }
+
+        private Number exactBegin() {
+            return fractionalBegin == null ? Long.valueOf(begin) : fractionalBegin;
+        }
+
+        private Number exactEnd() {
+            return fractionalEnd == null ? Long.valueOf(end) : fractionalEnd;
         }
     }
 
@@ -122,33 +136,35 @@ public final class Timeline {
 
     /** Adds an operation. {@code end} is null if it has not returned, and must not precede {@code begin}. */
     void add(Call call, Number begin, @Nullable Number end) {
-        call.beginIsFraction = begin instanceof Double;
-        call.begin = bits(begin);
-        if (end != null) {
-            call.hasEnd = true;
-            call.endIsFraction = end instanceof Double;
-            call.end = bits(end);
+        if (begin instanceof BigDecimal fraction) {
+            call.fractionalBegin = fraction;
+        } else {
+            call.begin = begin.longValue();
         }
-        hasFractions |= call.beginIsFraction || call.endIsFraction;
+        if (end instanceof BigDecimal fraction) {
+            call.fractionalEnd = fraction;
+        } else if (end != null) {
+            call.end = end.longValue();
+        }
+        call.hasEnd = end != null;
+        hasFractions |= call.fractionalBegin != null || call.fractionalEnd != null;
         // Only calls determine the unit, because some programs give an unfinished operation a huge return time.
         latestCall = Math.max(latestCall, Math.abs(begin.doubleValue()));
         calls.add(call);
     }
 
-    private static long bits(Number time) {
-        return time instanceof Double fraction ? Double.doubleToLongBits(fraction) : time.longValue();
-    }
-
-    private void scale(Call call) {
-        double scale = Timestamps.scale(latestCall);
-        call.begin =
-                Math.round(scale * (call.beginIsFraction ? Double.longBitsToDouble(call.begin) : (double) call.begin));
-        call.end = Math.round(scale * (call.endIsFraction ? Double.longBitsToDouble(call.end) : (double) call.end));
+    private void scale() {
+        ToLongFunction<Number> integers = Timestamps.integers(
+                calls.stream().flatMap(call -> Stream.of(call.exactBegin(), call.exactEnd())), latestCall);
+        for (Call call : calls) {
+            call.begin = integers.applyAsLong(call.exactBegin());
+            call.end = call.hasEnd ? integers.applyAsLong(call.exactEnd()) : Long.MAX_VALUE;
+        }
     }
 
     History history() {
         if (hasFractions) {
-            calls.forEach(this::scale);
+            scale();
         }
         calls.sort((one, other) ->
                 one.begin == other.begin ? Long.compare(one.end, other.end) : Long.compare(one.begin, other.begin));
