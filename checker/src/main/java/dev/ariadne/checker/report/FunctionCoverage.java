@@ -1,5 +1,6 @@
 package dev.ariadne.checker.report;
 
+import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.model.Model;
@@ -38,6 +39,16 @@ public final class FunctionCoverage {
             }
         });
         return gaps;
+    }
+
+    /** Returns a gap, such as "no transfer succeeded", for each function that has never succeeded. */
+    public static List<String> withoutSuccess(History history) {
+        Map<String, Boolean> succeeded = new TreeMap<>();
+        history.operations().forEach(each -> succeeded.merge(each.function(), each.ok(), Boolean::logicalOr));
+        succeeded.values().removeIf(Boolean::booleanValue);
+        return succeeded.keySet().stream()
+                .map(function -> "no " + Labels.clean(function) + " succeeded")
+                .toList();
     }
 
     private void add(Model<?> model, Operation operation) {

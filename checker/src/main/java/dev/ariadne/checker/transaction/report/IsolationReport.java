@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.report;
 
+import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.isolation.IsolationVerdict;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.model.Decision;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Explains an isolation verdict as text, HTML or JSON. */
 public final class IsolationReport implements TransactionReport {
@@ -79,8 +81,17 @@ public final class IsolationReport implements TransactionReport {
         facts.add("model " + verdict.history().kind().title() + ", transactions "
                 + verdict.history().size());
         facts.add(verdict.outcomes().text("transaction"));
+        if (verdict.decision() == Decision.HOLDS && lacksCommittedWrite()) {
+            facts.add("not checked: no transaction with a write is known to have committed");
+        }
         facts.addAll(verdict.history().remarks());
         return facts;
+    }
+
+    private boolean lacksCommittedWrite() {
+        TransactionHistory history = verdict.history();
+        return IntStream.range(0, history.steps())
+                .noneMatch(step -> !history.isRead(step) && history.ok(history.transactionOf(step)));
     }
 
     String whyEmpty() {

@@ -269,7 +269,10 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         }
         TransactionCheck check = new TransactionCheck(modelName, level, workload.options(), input.options());
         return all((file, name) -> {
-            TransactionReport report = check.check(file);
+            TransactionReport report;
+            try (CheckProgress progress = new CheckProgress(name, err())) {
+                report = check.check(file, progress);
+            }
             TransactionCheck.print(prefix(name), report, !noCertificate, out());
             write(html, () -> report.html(name));
             write(json, report::json);
@@ -292,20 +295,26 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             if (history.operations().isEmpty()) {
                 return refuse(name + NOTHING);
             }
-            Output output = NilReads.check(
-                    model,
-                    history,
-                    each -> {
-                        boolean nilIsRead = options.nilRead() == NilRead.ABSENT || !each.equals(model);
-                        StringWriter text = new StringWriter();
-                        Decision decision = new RegisterLevel(levelName, first, nilIsRead)
-                                .check(prefix(name), history, !noCertificate, new PrintWriter(text));
-                        return new Output(decision, text.toString());
-                    },
-                    each -> each.decision == Decision.HOLDS
-                            ? Answer.LINEARIZABLE
-                            : each.decision == Decision.BROKEN ? Answer.NOT_LINEARIZABLE : Answer.UNKNOWN);
+            Output output = during(
+                    name,
+                    "checking " + levelName,
+                    () -> NilReads.check(
+                            model,
+                            history,
+                            each -> {
+                                boolean nilIsRead = options.nilRead() == NilRead.ABSENT || !each.equals(model);
+                                StringWriter text = new StringWriter();
+                                Decision decision = new RegisterLevel(levelName, first, nilIsRead)
+                                        .check(prefix(name), history, !noCertificate, new PrintWriter(text));
+                                return new Output(decision, text.toString());
+                            },
+                            each -> each.decision == Decision.HOLDS
+                                    ? Answer.LINEARIZABLE
+                                    : each.decision == Decision.BROKEN ? Answer.NOT_LINEARIZABLE : Answer.UNKNOWN));
             output.text.lines().forEach(out()::println);
+            if (output.decision == Decision.HOLDS) {
+                FunctionCoverage.withoutSuccess(history).forEach(gap -> out().println("not checked: " + gap));
+            }
             recording.remarks().forEach(out()::println);
             return End.of(output.decision);
         });
@@ -346,13 +355,22 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
             return;
         }
         Report report = Report.of(name, modelName, model, recording, verdict);
-        if (!noCertificate && !report.text().isEmpty()) {
+        String text = noCertificate ? "" : during(name, "explaining", report::text);
+        if (!text.isEmpty()) {
             out().println();
-            out().println(report.text().stripTrailing());
+            out().println(text.stripTrailing());
         }
-        write(html, report::html);
+        write(html, () -> during(name, "explaining", report::html));
         write(svg, report::svg);
-        write(json, report::json);
+        write(json, () -> during(name, "explaining", report::json));
+    }
+
+    /** Shows a progress line while work that prints nothing is running. */
+    private <T> T during(String name, String stage, Supplier<T> work) {
+        try (CheckProgress progress = new CheckProgress(name, err())) {
+            progress.enter(stage);
+            return work.get();
+        }
     }
 
     private static void write(@Nullable Path out, Supplier<String> content) {

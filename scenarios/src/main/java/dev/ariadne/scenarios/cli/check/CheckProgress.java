@@ -38,6 +38,12 @@ final class CheckProgress implements AutoCloseable {
         var unused = timer.scheduleWithFixedDelay(this::show, FIRST_MILLIS, NEXT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    /** Shows a stage that has no partitions to count. */
+    void enter(String name) {
+        partitions = 0;
+        stage = name;
+    }
+
     /**
      * Wraps an engine so that the progress line shows the given name and how many of the {@code total} calls have been
      * made.

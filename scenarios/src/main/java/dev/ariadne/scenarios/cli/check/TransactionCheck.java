@@ -2,20 +2,24 @@ package dev.ariadne.scenarios.cli.check;
 
 import dev.ariadne.checker.history.ReadOptions;
 import dev.ariadne.checker.history.Recording;
+import dev.ariadne.checker.report.FunctionCoverage;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.history.TransactionReader;
 import dev.ariadne.checker.transaction.isolation.IsolationChecker;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
+import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.report.IsolationReport;
 import dev.ariadne.checker.transaction.report.TransactionReport;
 import dev.ariadne.checker.transaction.report.WorkloadReport;
+import dev.ariadne.checker.transaction.workload.Findings;
 import dev.ariadne.checker.transaction.workload.WorkloadOptions;
 import dev.ariadne.checker.transaction.workload.Workloads;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,17 +55,29 @@ final class TransactionCheck {
     }
 
     /** Checks a file or standard input. */
-    TransactionReport check(String file) throws IOException {
+    TransactionReport check(String file, CheckProgress progress) throws IOException {
         if (!file.equals(HistoryInput.STANDARD_INPUT) && kind != null) {
-            return isolation(TransactionReader.read(Path.of(file), kind, input));
+            return isolation(TransactionReader.read(Path.of(file), kind, input), progress);
         }
         Recording recording = HistoryInput.read(file, input);
         return kind == null
-                ? new WorkloadReport(model, Workloads.check(model, recording.history(), options), recording.remarks())
-                : isolation(TransactionReader.of(recording, kind));
+                ? workload(recording, progress)
+                : isolation(TransactionReader.of(recording, kind), progress);
     }
 
-    private TransactionReport isolation(TransactionHistory history) {
+    private TransactionReport workload(Recording recording, CheckProgress progress) {
+        progress.enter("checking " + model);
+        Findings findings = Workloads.check(model, recording.history(), options);
+        List<String> remarks = new ArrayList<>();
+        if (findings.decision() == Decision.HOLDS) {
+            FunctionCoverage.withoutSuccess(recording.history()).forEach(gap -> remarks.add("not checked: " + gap));
+        }
+        remarks.addAll(recording.remarks());
+        return new WorkloadReport(model, findings, remarks);
+    }
+
+    private TransactionReport isolation(TransactionHistory history, CheckProgress progress) {
+        progress.enter("checking " + level.title());
         return new IsolationReport(IsolationChecker.check(history, level));
     }
 

@@ -85,6 +85,22 @@ class CheckCountsTest extends CheckFixture {
                 .containsExactly("not checked: no cas changed the state");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        bank --total 10 | transfer | {:from 0 :to 1 :amount 1} | read | {0 10}       | no transfer succeeded
+        rw-register     | txn      | [[:w 1 7]]                | txn  | [[:r 1 nil]] | no transaction with a write is known to have committed
+        """)
+    void pass_of_transactions_says_that_no_write_succeeded(
+            String model, String write, String written, String read, String seen, String gap) throws IOException {
+        String event = "{:process 0 :type :%s :f :%s :value %s}\n";
+        String history = event.formatted("invoke", write, written)
+                + event.formatted("fail", write, written)
+                + event.formatted("invoke", read, seen)
+                + event.formatted("ok", read, seen);
+        assertThat(check(history, "--model " + model)).isZero();
+        assertThat(out.toString().lines()).contains("not checked: " + gap);
+    }
+
     @Test
     void reports_do_not_call_a_history_without_a_success_linearizable() throws IOException {
         Path page = directory.resolve("page.html");
