@@ -5,8 +5,10 @@ import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.Recorder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +136,41 @@ public final class HistoryWithTimeouts {
                     seen.add(wrong);
                 }
                 return seen;
+            }
+        };
+    }
+
+    /** Returns registers that hold up to {@code values} values. The given share of reads returns the previous value. */
+    public static Subject registers(int registers, int values, double faults) {
+        Map<Object, Object> current = new HashMap<>();
+        Map<Object, Object> previous = new HashMap<>();
+        return new Subject() {
+            @Override
+            public Request request(Random random, long unique) {
+                List<Object> steps = new ArrayList<>();
+                for (int i = random.nextInt(3); i < 3; i++) {
+                    Object register = (long) random.nextInt(registers);
+                    steps.add(
+                            random.nextBoolean()
+                                    ? Arrays.asList("r", register, null)
+                                    : List.of("w", register, (long) random.nextInt(values)));
+                }
+                return new Request("txn", steps);
+            }
+
+            @Override
+            public Object apply(Random random, Request request) {
+                List<Object> results = new ArrayList<>();
+                for (Object each : (List<?>) request.input) {
+                    List<?> step = (List<?>) each;
+                    Object register = step.get(1);
+                    if (step.get(2) != null) {
+                        previous.put(register, current.put(register, step.get(2)));
+                    }
+                    boolean isStale = step.get(2) == null && random.nextDouble() < faults;
+                    results.add(Arrays.asList(step.get(0), register, (isStale ? previous : current).get(register)));
+                }
+                return results;
             }
         };
     }

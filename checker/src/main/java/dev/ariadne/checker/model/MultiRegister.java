@@ -8,6 +8,7 @@ import dev.ariadne.checker.model.ModelOptions.NilRead;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Several registers in one object. {@code txn [[:read k v] [:write k v] …]} runs its steps in order and atomically.
  * {@code :r} and {@code :w} are also accepted.
  */
-final class MultiRegister implements Model<PersistentMap> {
+final class MultiRegister implements RegistersModel<PersistentMap> {
     private final PersistentMap initial;
     private final ModelOptions options;
 
@@ -52,6 +53,29 @@ final class MultiRegister implements Model<PersistentMap> {
     @Override
     public PersistentMap initial() {
         return initial;
+    }
+
+    @Override
+    public @Nullable Object initialValue(Object register) {
+        return initial.get(register);
+    }
+
+    @Override
+    public Footprint footprint(Operation operation) {
+        Footprint footprint = new Footprint(new LinkedHashMap<>(), new LinkedHashMap<>());
+        for (Object step : steps(operation)) {
+            List<?> parts = parts(operation, step);
+            Object register = parts.get(1);
+            Object value = parts.get(2);
+            if (isWrite(parts)) {
+                footprint.leaves().put(register, value);
+            } else if (operation.ok()
+                    && !footprint.leaves().containsKey(register)
+                    && (value != null || options.nilRead() == NilRead.ABSENT)) {
+                footprint.requires().put(register, value);
+            }
+        }
+        return footprint;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.ariadne.checker.search;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
+import dev.ariadne.checker.model.RegistersModel;
 import dev.ariadne.checker.model.SumModel;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link FrontierEngine} goes first for single-value objects, where it can look ahead. {@link WingGongLowe} goes
  * first for other models. A history that is hard for one search is often easy for the other, and trying both costs
  * little more than twice as much as the faster search.
+ *
+ * <p>For transactions on registers, each undecided depth-first search is repeated with a {@link RegisterLookahead},
+ * which can only find an order. Like the steps of a fast path that declines, its steps do not use up the budget.
  */
 @Internal
 public final class AutoEngine implements Engine {
@@ -52,7 +56,7 @@ public final class AutoEngine implements Engine {
                 model instanceof SumModel sum ? CounterBounds.firstViolation(sum, operations) : null;
         // If the bounds prove a violation, one short search for an earlier violation is enough.
         Limits allowed = outside == null ? limits : Limits.steps(Math.min(limits.steps(), STEPS_AT_FIRST));
-        ObjectVerdict found = search(problem, columns, model instanceof CellModel, allowed);
+        ObjectVerdict found = search(model, problem, columns, allowed);
         if (found.answer() == Answer.UNKNOWN && outside != null) {
             return ObjectVerdict.notLinearizable(
                     found.operations(), found.steps(), outside.read().deadline());
@@ -83,8 +87,9 @@ public final class AutoEngine implements Engine {
         return Math.max(STEPS_AT_FIRST, Math.min(STEPS_EACH * operations, limits.steps() / TURNS_MIN));
     }
 
-    private static ObjectVerdict search(Problem problem, Columns columns, boolean frontierFirst, Limits limits) {
-        boolean frontier = frontierFirst;
+    private static ObjectVerdict search(Model<?> model, Problem problem, Columns columns, Limits limits) {
+        boolean frontier = model instanceof CellModel;
+        boolean mayHaveOrder = true;
         long share = stepsAtFirst(columns.size, limits);
         long steps = 0;
         int event = 0;
@@ -96,6 +101,14 @@ public final class AutoEngine implements Engine {
             steps += verdict.steps();
             if (verdict.answer() != Answer.UNKNOWN) {
                 return verdict.after(steps);
+            }
+            if (!frontier && mayHaveOrder && model instanceof RegistersModel<?> registers) {
+                ObjectVerdict guided =
+                        WingGongLowe.search(problem, columns, some, new RegisterLookahead(registers, columns));
+                if (guided.isLinearizable()) {
+                    return guided.after(steps + guided.steps());
+                }
+                mayHaveOrder = guided.answer() == Answer.UNKNOWN;
             }
             event = Math.max(event, verdict.event().orElseThrow());
             if (steps >= limits.steps()) {

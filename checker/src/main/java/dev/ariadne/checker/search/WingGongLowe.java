@@ -31,7 +31,33 @@ public final class WingGongLowe implements Engine {
 
     /** Checks a problem that was built from {@code columns}. */
     static ObjectVerdict search(Problem problem, Columns columns, Limits limits) {
-        return new Search(problem, columns, limits).run();
+        return search(problem, columns, limits, new Guide() {});
+    }
+
+    /** Searches with a guide. A guide may hide orders, so only the answer "linearizable" is reliable. */
+    static ObjectVerdict search(Problem problem, Columns columns, Limits limits, Guide guide) {
+        return new Search(problem, columns, limits, guide).run();
+    }
+
+    /** Follows the search, and prunes it with knowledge that the model's states lack. The defaults prune nothing. */
+    interface Guide {
+        /** Returns whether to try operations in order of invocation, instead of the order of completion. */
+        default boolean triesOldestFirst() {
+            return false;
+        }
+
+        /** Records that an operation was linearized. Returns false if the search should undo that at once. */
+        default boolean enter(int operation) {
+            return true;
+        }
+
+        /** Records that the latest operation was undone. */
+        default void leave(int operation) {}
+
+        /** Returns a non-negative number that is equal for states with the same continuations. */
+        default int classOf(int state) {
+            return state;
+        }
     }
 
     private static final class Search {
@@ -40,6 +66,8 @@ public final class WingGongLowe implements Engine {
         private final Problem problem;
         private final Columns columns;
         private final Limits limits;
+        private final Guide guide;
+        private final boolean triesOldestFirst;
 
         /** The slot of each operation, which is unique while the operation is open. */
         private final int[] slotOf;
@@ -72,7 +100,9 @@ public final class WingGongLowe implements Engine {
 
         private long steps;
 
-        Search(Problem problem, Columns columns, Limits limits) {
+        Search(Problem problem, Columns columns, Limits limits, Guide guide) {
+            this.guide = guide;
+            triesOldestFirst = guide.triesOldestFirst();
             this.problem = problem;
             this.columns = columns;
             this.limits = limits;
@@ -149,6 +179,9 @@ public final class WingGongLowe implements Engine {
 
         /** Returns an operation's priority. Lower values are tried first. */
         private long urgency(int operation) {
+            if (triesOldestFirst) {
+                return operation;
+            }
             int completed = columns.completed[operation];
             return completed == Columns.NEVER ? (long) Columns.NEVER + operation : completed;
         }
@@ -191,7 +224,7 @@ public final class WingGongLowe implements Engine {
             state = next;
             explain();
             cursor = -1;
-            if (!visited.add(time, state, linearized)) {
+            if (!guide.enter(candidate) || !visited.add(time, guide.classOf(state), linearized)) {
                 pop();
             }
         }
@@ -239,6 +272,7 @@ public final class WingGongLowe implements Engine {
                 }
             }
             int candidate = chosen[depth];
+            guide.leave(candidate);
             linearized[slotOf[candidate] >> 6] ^= 1L << slotOf[candidate];
             state = stateBefore[depth];
             cursor = urgency(candidate);

@@ -8,6 +8,7 @@ import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Models;
+import dev.ariadne.checker.model.RegistersModel;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -52,7 +53,13 @@ class SinglePathSearchTest {
         } else if (move == Frontier.Move.STUCK) {
             assertThat(truth).isNotEqualTo(Answer.LINEARIZABLE);
         }
-        Statistics.collect(truth, move);
+        // The shares compare with searches that do not look ahead in transactions either.
+        Answer unguided = random.model instanceof RegistersModel<?>
+                ? new WingGongLowe()
+                        .check(random.model, random.operations(), Limits.steps(30_000))
+                        .answer()
+                : truth;
+        Statistics.collect(unguided, move);
         Statistics.coverage(coverage -> {
             coverage.check(Answer.LINEARIZABLE, Frontier.Move.DONE).percentage(share -> share > 30);
             coverage.check(Answer.NOT_LINEARIZABLE, Frontier.Move.STUCK).percentage(share -> share > 10);
