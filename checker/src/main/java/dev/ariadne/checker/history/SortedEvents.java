@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,19 +52,27 @@ final class SortedEvents implements EventSource {
     }
 
     private static void makeTimesIntegers(List<RawEvent> events) {
+        List<Number> numbers = events.stream()
+                .filter(event -> !(event.time instanceof String))
+                .flatMap(event -> Stream.ofNullable(Timestamps.number(event.time)))
+                .toList();
+        boolean hasFractions = numbers.stream().anyMatch(BigDecimal.class::isInstance);
+        double largest = numbers.stream()
+                .mapToDouble(time -> Math.abs(time.doubleValue()))
+                .max()
+                .orElse(0);
         List<Number> times = new ArrayList<>();
         for (RawEvent event : events) {
             Number time = Timestamps.number(event.time);
-            event.time = time;
             if (time != null) {
+                time = hasFractions && event.time instanceof String
+                        ? Timestamps.inUnitOf(time.longValue(), largest)
+                        : time;
                 times.add(time);
             }
+            event.time = time;
         }
-        if (times.stream().anyMatch(BigDecimal.class::isInstance)) {
-            double largest = times.stream()
-                    .mapToDouble(time -> Math.abs(time.doubleValue()))
-                    .max()
-                    .orElseThrow();
+        if (hasFractions) {
             ToLongFunction<Number> integers = Timestamps.integers(times.stream(), largest);
             for (RawEvent event : events) {
                 if (event.time instanceof Number time) {

@@ -2,6 +2,7 @@ package dev.ariadne.checker.history;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -52,6 +53,11 @@ final class Timestamps {
         return time instanceof BigDecimal fraction
                 ? fraction.compareTo(NEVER) >= 0
                 : time.longValue() == Long.MAX_VALUE;
+    }
+
+    /** Converts the nanoseconds of a date to the unit of fractional times with the given magnitude. */
+    static BigDecimal inUnitOf(long nanos, double largest) {
+        return BigDecimal.valueOf(nanos).divide(BigDecimal.valueOf(scale(largest)), MathContext.DECIMAL128);
     }
 
     /** Compares two results of {@link #number}. */

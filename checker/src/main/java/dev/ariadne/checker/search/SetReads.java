@@ -59,14 +59,12 @@ final class SetReads implements FastPath {
                 return found;
             }
             steps = found.steps();
-            if (merged == null) {
+            if (width == 1) {
+                // This sweep can run past the violation and exceed a limit, whereas a wider one would stop there.
                 merged = new Sweep(set, columns, SetReads::merge, steps, limits.steps()).run();
-                if (merged == null) {
-                    return null;
-                }
-                steps = merged.steps();
+                steps = merged == null ? steps : merged.steps();
             }
-            if (merged.event().equals(found.event())) {
+            if (merged != null && merged.event().equals(found.event())) {
                 return merged.after(steps);
             }
         }

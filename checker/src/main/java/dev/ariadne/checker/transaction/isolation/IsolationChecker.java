@@ -94,12 +94,13 @@ public final class IsolationChecker {
 
     /**
      * Names the anomaly that proves a history not serializable. If the anomaly's own cycle class would rule out a level
-     * that is known to hold, the anomaly is reported as G2 instead.
+     * that may hold, the anomaly is reported as G2 instead.
      */
     private static Occurrence named(Occurrence contradiction, Map<ConsistencyModel, Decision> decisions) {
         Set<ConsistencyModel> excluded =
                 ConsistencyModel.above(contradiction.phenomenon().excluded());
-        if (Collections.disjoint(excluded, having(decisions, Decision.HOLDS))) {
+        if (Collections.disjoint(excluded, having(decisions, Decision.HOLDS))
+                && Collections.disjoint(excluded, having(decisions, Decision.UNKNOWN))) {
             return contradiction;
         }
         boolean timed = contradiction.reasons().stream().anyMatch(reason -> reason.kind() == Dependency.REALTIME);

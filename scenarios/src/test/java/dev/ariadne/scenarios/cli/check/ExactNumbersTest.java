@@ -36,6 +36,18 @@ class ExactNumbersTest extends CheckFixture {
     }
 
     @Test
+    void dates_and_fractional_seconds_are_sorted_together() throws IOException {
+        String events = """
+                {:process 1 :type :invoke :f :read :time 1790000002.5} {:process 1 :type :ok :f :read :value @ :time 1790000003.5}
+                {:process 0 :type :invoke :f :write :value 1 :time "2026-09-21T14:13:20Z"}
+                {:process 0 :type :ok :f :write :value 1 :time "2026-09-21T14:13:21Z"}
+                """;
+        String options = "--model register --initial 0 --by-time";
+        assertThat(check(events.replace("@", "0"), options)).isEqualTo(1);
+        assertThat(check(events.replace("@", "1"), options)).isZero();
+    }
+
+    @Test
     void call_time_beyond_64_bits_is_rejected() throws IOException {
         assertThat(check(STALE_READ.replace("@", "179000000000000000000"), "--model register"))
                 .isEqualTo(2);
