@@ -1,5 +1,6 @@
 package dev.ariadne.sim.engine.batch;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -42,14 +44,14 @@ final class TestCache {
                     + ImmutableList.class.getPackageName() + ".*;java.lang.*;java.math.*;java.time.*;java.util.*;!*");
 
     private final Runner runner;
-    private final Options options;
+    private final Supplier<TestChecksums> ofCode;
     private final String subject;
     private final long startMillis = System.currentTimeMillis();
 
     /** @param subject a plural noun for the saved values, which names their folder */
     TestCache(Runner runner, Options options, String subject) {
         this.runner = runner;
-        this.options = options;
+        ofCode = Suppliers.memoize(() -> new TestChecksums(runner, options));
         this.subject = subject;
     }
 
@@ -111,8 +113,8 @@ final class TestCache {
         return runner.folder.folder().resolve(subject).resolve(Integer.toHexString(name.hashCode()));
     }
 
-    private String keyOf(String name, List<RealInput> inputs) throws IOException {
-        TestChecksums checksums = new TestChecksums(runner, options);
+    private synchronized String keyOf(String name, List<RealInput> inputs) throws IOException {
+        TestChecksums checksums = ofCode.get();
         Hasher key = Hashing.murmur3_128()
                 .newHasher()
                 .putUnencodedChars(name + " " + checksums.ofTest + TestChecksums.properties());
