@@ -371,7 +371,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_known_classes_write_a_file_that_is_not_masked = noneOfTheSimulatorExcept(
                     "engine.run.OutputFolder|engine.finding.AcceptedFile|suite.run.(Examination|TestOrder)",
-                    "engine.batch.(EffectsFiles|ProgressFile|ResultsFile|SeedBatch|ShardResult)")
+                    "engine.batch.(TestCache|ProgressFile|ResultsFile|SeedBatch|ShardResult)")
             .accessTargetWhere(targetMatches(".*[.]OutputFolder.write(Atomically)?[(]java.nio.file.Path.*"));
 
     /** A mask depends on the environment, so it must not reach a run or its plan. */

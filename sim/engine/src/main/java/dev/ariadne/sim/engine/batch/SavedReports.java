@@ -1,6 +1,5 @@
 package dev.ariadne.sim.engine.batch;
 
-import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.engine.report.Diagnosis;
@@ -65,8 +64,7 @@ public final class SavedReports {
      * @param foreignPlan a plan outside the test's folder that the report's commands name, or an empty string
      * @param files the checksums of the report's files, by their names
      */
-    private record Report(String text, String foreignPlan, ImmutableSortedMap<String, String> files)
-            implements Serializable {}
+    private record Report(String text, String foreignPlan, Map<String, String> files) implements Serializable {}
 
     public SavedReports(Runner runner, Options options) {
         this.runner = runner;
@@ -169,7 +167,7 @@ public final class SavedReports {
                 .collect(Collectors.joining(" "));
     }
 
-    private ImmutableSortedMap<String, String> filesOf(String stem) {
+    private Map<String, String> filesOf(String stem) {
         Map<String, String> checksums = new TreeMap<>();
         try (Stream<Path> files = Files.list(runner.folder.folder())) {
             files.map(file -> file.getFileName().toString())
@@ -178,7 +176,7 @@ public final class SavedReports {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return ImmutableSortedMap.copyOf(checksums);
+        return checksums;
     }
 
     private String checksumOf(String name) {
